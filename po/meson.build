@@ -11,15 +11,10 @@ meson.override_find_program (
     },
   ),
 )
-# The declarations of the protocols need no line in POTFILES.
-declarations = []
-foreach name : protocol_names
-  declarations += 'core/protocol/@0@/@0@.c'.format (name)
-endforeach
 # The list is named here too, for quorate-update-po calls xgettext itself.
 translations = i18n.gettext (
   'quorate',
   preset: 'glib',
-  args: [meson.current_build_dir () / 'data.pot'] + declarations,
+  args: [meson.current_build_dir () / 'data.pot'],
 )
 catalogs = translations[0]

@@ -32,9 +32,7 @@ def template(list_texts=None):
     """Returns the entries of po/coverage by their keys. The data's texts need list-texts."""
     if shutil.which('xgettext') is None:
         raise tap.Skip('xgettext is not installed')
-    files = [f'core/protocol/{path.name}/{path.name}.c'
-             for path in (SOURCE / 'core/protocol').iterdir()
-             if (path / f'{path.name}.c').is_file()]
+    files = sorted(str(path.relative_to(SOURCE)) for path in SOURCE.glob('core/protocol/**/*.[ch]'))
     with tempfile.TemporaryDirectory() as folder:
         if list_texts is not None:
             files.append(f'{folder}/data.pot')

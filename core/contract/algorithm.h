@@ -151,6 +151,7 @@ typedef struct _QuoAlgorithm
   const QuoListingSpec *listings;
   const QuoBugSpec *bugs;  /* or NULL */
   guint32 internal_fields; /* 1 << field for bookkeeping, whose changes no listing shows */
+  const struct _QuoMechanismSpec *mechanisms; /* the preferred one first; or NULL */
 } QuoAlgorithm;
 
 static inline guint

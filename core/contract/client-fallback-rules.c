@@ -5,6 +5,7 @@
 #include "contract/client-fallback-rules.h"
 
 #include "base/gettext.h"
+#include "contract/mechanisms.h"
 
 /* clang-format off */
 static const QuoRuleSpec rules[N_RULES] = {
@@ -256,7 +257,15 @@ static const QuoListingSpec listings[] = {
 };
 /* clang-format on */
 
-const QuoAlgorithm quo_fallback_algorithm = { rules, N_RULES, listings, NULL };
+static const QuoMechanismSpec mechanisms[] = {
+  { QUO_EXPLAINS_STALE_READ, RULE_RETURN_CACHED,
+    N_ ("{node} fell back to its own cache, which held {key} = {cached}") },
+  { QUO_EXPLAINS_STALE_READ, RULE_ACCEPT,
+    N_ ("{node} fell back to {from}'s copy, which held {key} = {value}") },
+  { 0 },
+};
+
+const QuoAlgorithm quo_fallback_algorithm = { rules, N_RULES, listings, .mechanisms = mechanisms };
 
 /* The engine's clients can fall back in any simulated protocol that has reads. Otherwise NULL. */
 const QuoAlgorithm *

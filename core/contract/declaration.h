@@ -228,6 +228,9 @@ typedef struct
   gboolean    is_unsafe; /* it gives up the protocol's guarantees, so a search never issues it */
   const char *label;     /* as in QuoNoteSpec; NULL: the id, followed by the fields */
   const QuoLabelCase *cases;
+  /* For sentences, marked with N_(): "{node} sends to {to}". The first applies for which the action
+   * has all the keys. */
+  const char *clauses[2];
 } QuoCommandSpec;
 
 typedef enum

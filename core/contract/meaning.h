@@ -8,6 +8,7 @@
  * tests its name or guesses its family. Nothing here affects a run or its digest.
  */
 
+#include "contract/appearance.h"
 #include "contract/config.h"
 
 G_BEGIN_DECLS
@@ -147,10 +148,14 @@ struct _QuoSemantics
   guint about; /* QuoAbout */
   const struct _QuoDataSemantics *data;
   const struct _QuoAlgorithm *algorithm;
-  const struct _QuoRemedySpec *remedies;
+  const struct _QuoCommentary *commentary;
+  const struct _QuoRemedySpec *remedies; /* the preferred one first */
   const struct _QuoWorkSemantics *work;
   const QuoDefaultSpec *defaults;
-  const QuoGuideSpec *guide; /* the most important option first */
+  const QuoGuideSpec *guide;         /* the most important option first */
+  const QuoMainOption *main_options; /* NULL for the first options of the guide */
+  QuoSection section;
+  QuoTopicIcon icon;
 
   /* By invariant: the condition, as in QuoOptionSpec, outside which it holds trivially. In contrast,
    * an invariant is undecided outside its `needs`. */

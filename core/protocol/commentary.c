@@ -4,6 +4,7 @@
 
 #include "base/gettext.h"
 #include "contract/client-fallback-rules.h"
+#include "contract/meaning.h"
 
 /* Clients fall back in the same way with every protocol. */
 static const QuoBriefSpec of_clients[] = {
@@ -32,35 +33,10 @@ const QuoCommentary *
 quo_commentary_of (const QuoDeclaration *declaration)
 {
   static const QuoBriefSpec no_briefs = { 0 };
-  static const QuoCommentary none = { "", &no_briefs };
-  static const QuoCommentary *const all[] = {
-    &quo_best_effort_commentary,
-    &quo_bully_commentary,
-    &quo_causal_broadcast_commentary,
-    &quo_causal_store_commentary,
-    &quo_chain_replication_commentary,
-    &quo_chandy_lamport_commentary,
-    &quo_gossip_commentary,
-    &quo_lease_lock_commentary,
-    &quo_multi_paxos_commentary,
-    &quo_paxos_commentary,
-    &quo_paxos_commit_commentary,
-    &quo_phi_accrual_commentary,
-    &quo_primary_backup_commentary,
-    &quo_quorum_store_commentary,
-    &quo_raft_commentary,
-    &quo_replicated_register_commentary,
-    &quo_saga_commentary,
-    &quo_swim_commentary,
-    &quo_three_phase_commit_commentary,
-    &quo_two_phase_commit_commentary,
-    &quo_vector_clocks_commentary,
-  };
+  static const QuoCommentary none = { &no_briefs };
+  const QuoCommentary *own = quo_semantics_of (declaration)->commentary;
 
-  for (guint i = 0; i < G_N_ELEMENTS (all); i++)
-    if (g_strcmp0 (all[i]->protocol, declaration->id) == 0)
-      return all[i];
-  return &none;
+  return own != NULL ? own : &none;
 }
 
 /* Returns: (transfer none): the table for @algorithm, which is the protocol's or its clients' */

@@ -84,9 +84,8 @@ typedef struct
   const char *from; /* the role that the transition leaves; NULL for any */
 } QuoBypassSpec;
 
-typedef struct
+typedef struct _QuoCommentary
 {
-  const char *protocol;
   const QuoBriefSpec *briefs;       /* within a step, the first that applies is used */
   const QuoPhaseSpec *phases;       /* in the order in which a round passes them; or NULL */
   const QuoBypassSpec *bypasses;    /* or NULL */
@@ -100,28 +99,6 @@ typedef struct
    * sentence, and never as a reason. Their kind is not used. */
   const QuoBriefSpec *milestones;
 } QuoCommentary;
-
-extern const QuoCommentary quo_best_effort_commentary;
-extern const QuoCommentary quo_bully_commentary;
-extern const QuoCommentary quo_causal_broadcast_commentary;
-extern const QuoCommentary quo_causal_store_commentary;
-extern const QuoCommentary quo_chain_replication_commentary;
-extern const QuoCommentary quo_chandy_lamport_commentary;
-extern const QuoCommentary quo_gossip_commentary;
-extern const QuoCommentary quo_lease_lock_commentary;
-extern const QuoCommentary quo_multi_paxos_commentary;
-extern const QuoCommentary quo_paxos_commentary;
-extern const QuoCommentary quo_paxos_commit_commentary;
-extern const QuoCommentary quo_phi_accrual_commentary;
-extern const QuoCommentary quo_primary_backup_commentary;
-extern const QuoCommentary quo_quorum_store_commentary;
-extern const QuoCommentary quo_raft_commentary;
-extern const QuoCommentary quo_replicated_register_commentary;
-extern const QuoCommentary quo_saga_commentary;
-extern const QuoCommentary quo_swim_commentary;
-extern const QuoCommentary quo_three_phase_commit_commentary;
-extern const QuoCommentary quo_two_phase_commit_commentary;
-extern const QuoCommentary quo_vector_clocks_commentary;
 
 const QuoCommentary *quo_commentary_of (const QuoDeclaration *declaration);
 const QuoBriefSpec *quo_algorithm_briefs (const QuoAlgorithm *algorithm,

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 
 # The registry: one line for each protocol, from strong to weak. The file
-# two-words/two-words.c defines the QuoProtocol quo_two_words. The tests and the
-# translations find a protocol by this list too.
+# two-words/two-words.c defines the QuoProtocol quo_two_words. The tests find a
+# protocol by this list too.
 protocol_names = [
   'raft',
   'paxos',
@@ -28,7 +28,7 @@ protocol_names = [
   'program',
 ]
 
-protocol_sources = files ('commentary.c', 'mechanisms.c', 'placement.c', 'registry.c')
+protocol_sources = files ('commentary.c', 'placement.c', 'registry.c')
 
 # Commentaries whose conditions search the trace. No other file of a protocol can see it.
 trace_reading_sources = []

@@ -10,31 +10,6 @@
 /* A protocol with a long guide, or without one, leads with this many options. */
 #define N_FIRST_OPTIONS 3
 
-static const QuoMainOption main_options[] = {
-  { "two-phase-commit", "variant", N_ ("Variant") },
-  { "two-phase-commit", "vote-timeout", N_ ("Vote timeout") },
-  { "two-phase-commit", "cooperative-termination", N_ ("Cooperative termination") },
-  { "raft", "election-timeout", N_ ("Election timeout") },
-  { "raft", "heartbeat-interval", N_ ("Heartbeat") },
-  { "raft", "reads", N_ ("Reads") },
-  { "vector-clocks", NULL },
-  { "gossip", "mode", N_ ("Mode") },
-  { "gossip", "fanout", N_ ("Fanout") },
-  { "gossip", "stop", N_ ("Stop spreading") },
-  { "replicated-register", "type", N_ ("Type") },
-  { "replicated-register", "clock", N_ ("Clock") },
-  { "causal-store", "reads", N_ ("Reads") },
-  { "quorum-store", "replicas", .other_nodes = "proxies" },
-  { "quorum-store", "read-quorum", .at_most = "replicas", .level = "read-level" },
-  { "quorum-store", "write-quorum", .at_most = "replicas", .level = "write-level" },
-  { "quorum-store", "read-repair", N_ ("Read repair") },
-  { "primary-backup", "replication", N_ ("Replication") },
-  { "primary-backup", "reads", N_ ("Reads") },
-  { "primary-backup", "fail-over", N_ ("Failover") },
-  { "best-effort", "propagation", N_ ("Propagation") },
-  { "best-effort", "time-to-live", N_ ("Time to live"), .zero = N_ ("No expiry") },
-};
-
 /* A title must suit every protocol that has the option and the value. */
 static const struct
 {
@@ -82,22 +57,21 @@ get_spec (const QuoDeclaration *declaration, const char *option)
 const QuoMainOption *
 quo_main_option_find (const QuoDeclaration *declaration, const char *option)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (main_options); i++)
-    if (g_str_equal (main_options[i].protocol, declaration->id)
-        && g_strcmp0 (main_options[i].option, option) == 0)
-      return &main_options[i];
+  for (const QuoMainOption *each = quo_semantics_of (declaration)->main_options;
+       each != NULL && each->option != NULL; each++)
+    if (g_strcmp0 (each->option, option) == 0)
+      return each;
   return NULL;
 }
 
 /* Returns a new string with the translated title. */
 char *
-quo_main_option_title (const QuoMainOption *self)
+quo_main_option_title (const QuoMainOption *self, const QuoDeclaration *declaration)
 {
   if (self->title != NULL)
     return g_strdup (_ (self->title));
 
-  const char *summary
-    = get_spec (&quo_protocol_find (self->protocol)->declaration, self->option)->summary;
+  const char *summary = get_spec (declaration, self->option)->summary;
 
   g_assert (summary[1] == ':');
   return g_strndup (summary, 1);
@@ -138,8 +112,6 @@ choose_shown (const QuoMainOption *self, QuoScenario *scenario)
 {
   const QuoDeclaration *declaration = &quo_scenario_protocol (scenario)->declaration;
 
-  if (self->option == NULL)
-    return NULL;
   if (g_str_equal (get_level (scenario, self), "local-quorum"))
     return get_spec (declaration, self->level);
 
@@ -175,20 +147,16 @@ quo_scenario_main_options (QuoScenario *scenario)
 {
   const QuoDeclaration *declaration = &quo_scenario_protocol (scenario)->declaration;
   GPtrArray *specs = g_ptr_array_new ();
-  gboolean is_declared = FALSE;
+  const QuoMainOption *declared = quo_semantics_of (declaration)->main_options;
 
-  for (guint i = 0; i < G_N_ELEMENTS (main_options); i++)
+  for (const QuoMainOption *each = declared; each != NULL && each->option != NULL; each++)
     {
-      if (!g_str_equal (main_options[i].protocol, declaration->id))
-        continue;
+      const QuoOptionSpec *spec = choose_shown (each, scenario);
 
-      const QuoOptionSpec *spec = choose_shown (&main_options[i], scenario);
-
-      is_declared = TRUE;
       if (spec != NULL)
         g_ptr_array_add (specs, (gpointer) spec);
     }
-  if (!is_declared)
+  if (declared == NULL)
     add_first_options (specs, declaration);
   g_assert (specs->len <= QUO_MAIN_OPTIONS_MAX);
   return specs;

@@ -3,26 +3,16 @@
 
 /* The options that a form shows first, and the names and limits that it gives them. */
 
+#include "contract/appearance.h"
 #include "scenario/scenario.h"
 
 G_BEGIN_DECLS
 
 #define QUO_MAIN_OPTIONS_MAX 4
 
-typedef struct
-{
-  const char *protocol; /* its id */
-  const char *option;
-  const char *title;       /* untranslated; NULL for the symbol that begins the option's summary */
-  const char *zero;        /* untranslated: what a duration of 0 stands for, or NULL */
-  const char *at_most;     /* the option that it must not exceed, or NULL */
-  const char *other_nodes; /* if it counts nodes: the option that counts further ones */
-  const char *level;       /* the consistency level that replaces it unless that is "number" */
-} QuoMainOption;
-
 /* main-options.c */
 const QuoMainOption *quo_main_option_find (const QuoDeclaration *declaration, const char *option);
-char *quo_main_option_title (const QuoMainOption *self);
+char *quo_main_option_title (const QuoMainOption *self, const QuoDeclaration *declaration);
 const char *quo_option_value_title (const QuoOptionSpec *option, const char *value);
 GPtrArray *quo_scenario_main_options (QuoScenario *scenario);
 gint64 quo_scenario_integer_option (QuoScenario *scenario, const char *option);

@@ -43,8 +43,7 @@ def listed_files(root):
 
 def declarations(root):
     """The build adds these to the list by itself."""
-    return [f'core/protocol/{path.name}/{path.name}.c'
-            for path in (root / 'core' / 'protocol').iterdir()]
+    return [path.relative_to(root).as_posix() for path in root.glob('core/protocol/**/*.[ch]')]
 
 
 def cut_off_texts(root, listed):

@@ -91,7 +91,8 @@ quo_option_title (const QuoDeclaration *declaration, const QuoOptionSpec *option
 {
   const QuoMainOption *declared = quo_main_option_find (declaration, option->id);
 
-  return declared != NULL ? quo_main_option_title (declared) : quo_title_of (option->id);
+  return declared != NULL ? quo_main_option_title (declared, declaration)
+                          : quo_title_of (option->id);
 }
 
 GStrv

@@ -41,8 +41,8 @@ match_decision (MechanismMatcher *self, const QuoRuleScope *scope)
   const QuoExecution *execution = scope->execution;
   const QuoDecision *decision = quo_execution_decision (execution, scope->at);
 
-  for (const QuoMechanismSpec *spec = quo_algorithm_mechanisms (execution->algorithm);
-       spec->says != NULL; spec++)
+  for (const QuoMechanismSpec *spec = execution->algorithm->mechanisms;
+       spec != NULL && spec->says != NULL; spec++)
     {
       gboolean is_outranked
         = self->spec != NULL && self->algorithm == execution->algorithm && self->spec < spec;

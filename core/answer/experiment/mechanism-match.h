@@ -3,7 +3,7 @@
 
 /* Searches chosen steps of a run for a decision that its protocol declares as a mechanism. */
 
-#include "protocol/mechanisms.h"
+#include "contract/mechanisms.h"
 #include "run/algorithm/stepper.h"
 
 G_BEGIN_DECLS

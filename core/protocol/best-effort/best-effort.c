@@ -10,7 +10,6 @@
 #include "contract/label.h"
 #include "protocol/best-effort/cache-private.h"
 #include "protocol/registry-private.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "R. Fielding, M. Nottingham, J. Reschke, HTTP Caching, RFC 9111, 2022",
@@ -242,7 +241,8 @@ static const QuoCommandSpec commands[] = {
   { "evict", N_("The application evicts a key from a cache, or all keys if none is given. The "
                 "origin keeps its values"),
     { { "key", QUO_TYPE_NAME } }, .label = N_("evict {key}"),
-    .cases = QUO_CASES ({ "key=", N_("evict all keys") }) },
+    .cases = QUO_CASES ({ "key=", N_("evict all keys") }),
+    .clauses = { N_("{node} evicts {key}") } },
   { NULL },
 };
 
@@ -628,6 +628,12 @@ static const QuoDataSemantics data_semantics = {
   .invalidations = 1 << MESSAGE_INVALIDATE,
 };
 
+static const QuoMainOption main_options[] = {
+  { "propagation", N_("Propagation") },
+  { "time-to-live", N_("Time to live"), .zero = N_("No expiry") },
+  { NULL },
+};
+
 static const QuoSemantics semantics = {
   .about = QUO_ABOUT_CACHES,
   .algorithm = &quo_cache_algorithm,
@@ -645,6 +651,10 @@ static const QuoSemantics semantics = {
     [INVARIANT_NOTHING_INVENTED] = QUO_TESTED_BY_READ,
   },
   .remedies = quo_best_effort_remedies,
+  .commentary = &quo_best_effort_commentary,
+  .main_options = main_options,
+  .section = QUO_SECTION_CACHES,
+  .icon = QUO_TOPIC_SPECTRUM,
 };
 
 const QuoProtocol quo_best_effort = {

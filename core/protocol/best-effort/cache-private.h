@@ -25,7 +25,9 @@
  * Eventually Consistent, CACM 52(1), 2009, for the word weak.
  */
 
+#include "contract/remedy-spec.h"
 #include "protocol/best-effort/rules.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 
@@ -399,5 +401,8 @@ void quo_cache_finish      (QuoCluster *cluster,
 void quo_cache_clear_ghost (gpointer    ghost);
 gsize quo_cache_ghost_bytes (gconstpointer ghost,
                              gsize         n_nodes);
+
+extern const QuoCommentary quo_best_effort_commentary;
+extern const QuoRemedySpec quo_best_effort_remedies[];
 
 G_END_DECLS

@@ -2,6 +2,7 @@
 
 #include "protocol/commentary.h"
 #include "base/gettext.h"
+#include "protocol/best-effort/cache-private.h"
 #include "protocol/best-effort/rules.h"
 
 static const QuoBriefSpec briefs[] = {
@@ -38,4 +39,4 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_best_effort_commentary = { "best-effort", briefs };
+const QuoCommentary quo_best_effort_commentary = { briefs };

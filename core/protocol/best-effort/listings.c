@@ -230,4 +230,6 @@ static const QuoBugSpec bugs[] = {
 /* clang-format on */
 
 const QuoAlgorithm quo_cache_algorithm
-  = { quo_cache_rules, N_RULES, listings, bugs, 1 << FIELD_FETCHES };
+  = { quo_cache_rules,    N_RULES,
+      listings,           bugs,
+      1 << FIELD_FETCHES, .mechanisms = quo_best_effort_mechanisms };

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/mechanisms.h"
 #include "base/gettext.h"
 #include "protocol/best-effort/rules.h"
 
-static const QuoMechanismSpec specs[] = {
+const QuoMechanismSpec quo_best_effort_mechanisms[] = {
   { QUO_EXPLAINS_STALE_READ, RULE_NO_TTL,
     N_ ("{node} answered from its cache, where the entry has no TTL and never expires") },
   { QUO_EXPLAINS_STALE_READ, RULE_FRESH,
@@ -18,5 +17,3 @@ static const QuoMechanismSpec specs[] = {
   { QUO_EXPLAINS_REFUSAL, RULE_FAIL, N_ ("{node}'s fetch from the origin timed out, and {miss}") },
   { 0 },
 };
-
-const QuoMechanisms quo_best_effort_mechanisms = { &quo_cache_algorithm, specs };

@@ -4,6 +4,7 @@
 /* The rules and listings of best effort. */
 
 #include "contract/decide.h"
+#include "contract/mechanisms.h"
 
 enum
 {
@@ -87,3 +88,4 @@ enum
 
 extern const QuoRuleSpec quo_cache_rules[N_RULES];
 extern const QuoAlgorithm quo_cache_algorithm;
+extern const QuoMechanismSpec quo_best_effort_mechanisms[];

@@ -7,8 +7,8 @@
 #include "contract/card-spec.h"
 #include "contract/exercise.h"
 #include "contract/meaning.h"
+#include "protocol/bully/bully-private.h"
 #include "protocol/protocol.h"
-#include "protocol/remedies.h"
 
 enum { ROLE_CANDIDATE, ROLE_WAITING, ROLE_HALTING, ROLE_LEADER, ROLE_FOLLOWER };
 enum { FIELD_ROLE, FIELD_LEADER, FIELD_HALTED_BY };
@@ -245,6 +245,9 @@ static const QuoSemantics semantics = {
   .timeout = "timeout",
   .n_timeouts = 8,
   .remedies = quo_bully_remedies,
+  .commentary = &quo_bully_commentary,
+  .section = QUO_SECTION_ELECTIONS,
+  .icon = QUO_TOPIC_LEADER,
 };
 
 const QuoProtocol quo_bully = {

@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/bully/bully-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .timer = "silence", .role = "candidate",
@@ -16,4 +17,4 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_bully_commentary = { "bully", briefs };
+const QuoCommentary quo_bully_commentary = { briefs };

@@ -23,6 +23,8 @@
  * Multicast, TOCS 1991: the protocols CBCAST and ABCAST.
  */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/causal-broadcast/rules.h"
 #include "clock/vector.h"
@@ -463,5 +465,8 @@ gsize quo_broadcast_ghost_bytes (gconstpointer ghost,
 
 /* initial.c */
 void quo_broadcast_read_initial (QuoInitialDisk *disk);
+
+extern const QuoCommentary quo_causal_broadcast_commentary;
+extern const QuoRemedySpec quo_causal_broadcast_remedies[];
 
 G_END_DECLS

@@ -11,7 +11,6 @@
 #include "contract/data-meaning.h"
 #include "contract/label.h"
 #include "contract/work-meaning.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "K. Birman, A. Schiper, P. Stephenson, Lightweight Causal and Atomic Group "
@@ -833,6 +832,9 @@ static const QuoSemantics semantics = {
     [INVARIANT_CLOCK] = QUO_TESTED_BY_UPDATE,
   },
   .remedies = quo_causal_broadcast_remedies,
+  .commentary = &quo_causal_broadcast_commentary,
+  .section = QUO_SECTION_CAUSAL_CONSISTENCY,
+  .icon = QUO_TOPIC_CAUSAL,
 };
 
 const QuoProtocol quo_causal_broadcast = {

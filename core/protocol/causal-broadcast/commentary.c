@@ -2,6 +2,7 @@
 
 #include "protocol/commentary.h"
 #include "base/gettext.h"
+#include "protocol/causal-broadcast/broadcast-private.h"
 #include "protocol/causal-broadcast/rules.h"
 
 static const QuoBriefSpec briefs[] = {
@@ -31,4 +32,4 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_causal_broadcast_commentary = { "causal-broadcast", briefs };
+const QuoCommentary quo_causal_broadcast_commentary = { briefs };

@@ -249,4 +249,5 @@ static const QuoBugSpec bugs[] = {
 };
 /* clang-format on */
 
-const QuoAlgorithm quo_broadcast_algorithm = { quo_broadcast_rules, N_RULES, listings, bugs };
+const QuoAlgorithm quo_broadcast_algorithm
+  = { quo_broadcast_rules, N_RULES, listings, bugs, .mechanisms = quo_causal_broadcast_mechanisms };

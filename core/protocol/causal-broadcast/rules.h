@@ -4,6 +4,7 @@
 /* Positions in the tables of rules.c and listings.c. */
 
 #include "contract/decide.h"
+#include "contract/mechanisms.h"
 
 enum
 {
@@ -67,3 +68,4 @@ enum
 
 extern const QuoRuleSpec quo_broadcast_rules[N_RULES];
 extern const QuoAlgorithm quo_broadcast_algorithm;
+extern const QuoMechanismSpec quo_causal_broadcast_mechanisms[];

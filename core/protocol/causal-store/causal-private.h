@@ -40,7 +40,9 @@
  * Scalable Causal Consistency for Wide-Area Storage with COPS, SOSP 2011.
  */
 
+#include "contract/remedy-spec.h"
 #include "protocol/causal-store/rules.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 
@@ -792,5 +794,8 @@ void quo_causal_clear   (gpointer          state);
 
 /* initial.c */
 void quo_causal_read_initial (QuoInitialDisk *disk);
+
+extern const QuoCommentary quo_causal_store_commentary;
+extern const QuoRemedySpec quo_causal_store_remedies[];
 
 G_END_DECLS

@@ -9,7 +9,6 @@
 #include "contract/work-meaning.h"
 #include "protocol/causal-store/ghost-private.h"
 #include "protocol/registry-private.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "W. Lloyd, M. Freedman, M. Kaminsky, D. Andersen, Don't Settle for Eventual: "
@@ -588,6 +587,11 @@ static const QuoWorkSemantics work_semantics = {
   .retention_timers = 1 << TIMER_EXPIRE,
 };
 
+static const QuoMainOption main_options[] = {
+  { "reads", N_("Reads") },
+  { NULL },
+};
+
 static const QuoSemantics semantics = {
   .work = &work_semantics,
   .about = QUO_ABOUT_REPLICAS,
@@ -608,6 +612,10 @@ static const QuoSemantics semantics = {
     [INVARIANT_VERSION_ORDER] = QUO_TESTED_BY_UPDATE,
   },
   .remedies = quo_causal_store_remedies,
+  .commentary = &quo_causal_store_commentary,
+  .main_options = main_options,
+  .section = QUO_SECTION_CAUSAL_CONSISTENCY,
+  .icon = QUO_TOPIC_CAUSAL,
 };
 
 const QuoProtocol quo_causal_store = {

@@ -2,6 +2,7 @@
 
 #include "protocol/commentary.h"
 #include "base/gettext.h"
+#include "protocol/causal-store/causal-private.h"
 #include "protocol/causal-store/rules.h"
 
 static const QuoBriefSpec briefs[] = {
@@ -37,5 +38,4 @@ static const QuoBriefSpec briefs[] = {
 
 static const char *const data_invariants[] = { "visible-kept", NULL };
 
-const QuoCommentary quo_causal_store_commentary
-  = { "causal-store", briefs, .data_invariants = data_invariants };
+const QuoCommentary quo_causal_store_commentary = { briefs, .data_invariants = data_invariants };

@@ -326,4 +326,5 @@ static const QuoBugSpec bugs[] = {
 };
 /* clang-format on */
 
-const QuoAlgorithm quo_causal_store_algorithm = { quo_causal_store_rules, N_RULES, listings, bugs };
+const QuoAlgorithm quo_causal_store_algorithm
+  = { quo_causal_store_rules, N_RULES, listings, bugs, .mechanisms = quo_causal_store_mechanisms };

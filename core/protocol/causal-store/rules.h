@@ -4,6 +4,7 @@
 /* Positions in the tables of rules.c and listings.c. */
 
 #include "contract/decide.h"
+#include "contract/mechanisms.h"
 
 enum
 {
@@ -100,3 +101,4 @@ enum
 
 extern const QuoRuleSpec quo_causal_store_rules[N_RULES];
 extern const QuoAlgorithm quo_causal_store_algorithm;
+extern const QuoMechanismSpec quo_causal_store_mechanisms[];

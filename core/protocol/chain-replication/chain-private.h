@@ -24,6 +24,8 @@
  * ATC 2009.
  */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 
@@ -362,5 +364,8 @@ gsize quo_chain_ghost_bytes (gconstpointer ghost,
 
 /* initial.c */
 void quo_chain_read_initial (QuoInitialDisk *disk);
+
+extern const QuoCommentary quo_chain_replication_commentary;
+extern const QuoRemedySpec quo_chain_replication_remedies[];
 
 G_END_DECLS

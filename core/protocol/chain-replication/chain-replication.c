@@ -7,7 +7,6 @@
 #include "contract/label.h"
 #include "contract/meaning.h"
 #include "protocol/chain-replication/chain-private.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "R. van Renesse, F. Schneider, Chain Replication for Supporting High Throughput "
@@ -567,6 +566,9 @@ static const QuoSemantics semantics = {
     [INVARIANT_READ_LATEST] = QUO_TESTED_BY_READ_OF_WRITE,
   },
   .remedies = quo_chain_replication_remedies,
+  .commentary = &quo_chain_replication_commentary,
+  .section = QUO_SECTION_PRIMARY_BACKUP,
+  .icon = QUO_TOPIC_SPECTRUM,
 };
 
 const QuoProtocol quo_chain_replication = {

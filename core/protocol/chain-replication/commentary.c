@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/chain-replication/chain-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "removed",
@@ -22,4 +23,4 @@ static const QuoBriefSpec briefs[] = {
 static const char *const data_invariants[] = { "acknowledged-kept", NULL };
 
 const QuoCommentary quo_chain_replication_commentary
-  = { "chain-replication", briefs, .data_invariants = data_invariants, .join_write = "place" };
+  = { briefs, .data_invariants = data_invariants, .join_write = "place" };

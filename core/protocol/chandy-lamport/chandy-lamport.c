@@ -7,7 +7,6 @@
 #include "contract/data-meaning.h"
 #include "contract/work-meaning.h"
 #include "protocol/chandy-lamport/snapshot-private.h"
-#include "protocol/remedies.h"
 
 enum { PURPOSE_WAIT, PURPOSE_PEER, PURPOSE_AMOUNT };
 
@@ -325,6 +324,9 @@ static const QuoSemantics semantics = {
   .data = &data_semantics,
   .guide = guide,
   .remedies = quo_chandy_lamport_remedies,
+  .commentary = &quo_chandy_lamport_commentary,
+  .section = QUO_SECTION_CLOCKS,
+  .icon = QUO_TOPIC_CLOCKS,
 };
 
 const QuoProtocol quo_chandy_lamport = {

@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/chandy-lamport/snapshot-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "caught", .bug = "record-past-marker",
@@ -28,4 +29,4 @@ static const QuoBypassSpec bypasses[] = {
 static const char *const data_invariants[] = { "conservation", NULL };
 
 const QuoCommentary quo_chandy_lamport_commentary
-  = { "chandy-lamport", briefs, .bypasses = bypasses, .data_invariants = data_invariants };
+  = { briefs, .bypasses = bypasses, .data_invariants = data_invariants };

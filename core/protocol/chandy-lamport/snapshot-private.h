@@ -4,6 +4,8 @@
 /* Chandy and Lamport's snapshot. The running system is a bank whose nodes send money to
  * their neighbours, so a right snapshot always has the same total. */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 
@@ -115,3 +117,6 @@ void quo_snapshot_check       (QuoCluster *cluster,
 void quo_snapshot_clear_ghost (gpointer    ghost);
 gsize quo_snapshot_ghost_bytes (gconstpointer ghost,
                                 gsize         n_nodes);
+
+extern const QuoCommentary quo_chandy_lamport_commentary;
+extern const QuoRemedySpec quo_chandy_lamport_remedies[];

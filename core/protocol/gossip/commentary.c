@@ -2,6 +2,7 @@
 
 #include "protocol/commentary.h"
 #include "base/gettext.h"
+#include "protocol/gossip/gossip-private.h"
 #include "protocol/gossip/rules.h"
 
 static const QuoBriefSpec briefs[] = {
@@ -31,5 +32,4 @@ static const QuoBriefSpec briefs[] = {
 
 static const char *const data_invariants[] = { "deleted-stays-deleted", NULL };
 
-const QuoCommentary quo_gossip_commentary
-  = { "gossip", briefs, .data_invariants = data_invariants };
+const QuoCommentary quo_gossip_commentary = { briefs, .data_invariants = data_invariants };

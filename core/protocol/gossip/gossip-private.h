@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/gossip/rules.h"
 #include "protocol/protocol.h"
@@ -457,5 +459,8 @@ void quo_gossip_finish      (QuoCluster *cluster,
 void quo_gossip_clear_ghost (gpointer    ghost);
 gsize quo_gossip_ghost_bytes (gconstpointer ghost,
                               gsize         n_nodes);
+
+extern const QuoCommentary quo_gossip_commentary;
+extern const QuoRemedySpec quo_gossip_remedies[];
 
 G_END_DECLS

@@ -8,7 +8,6 @@
 #include "contract/initial-disk.h"
 #include "contract/label.h"
 #include "protocol/gossip/gossip-private.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "Demers et al.: Epidemic Algorithms for Replicated Database Maintenance, "
@@ -280,17 +279,20 @@ static const QuoCommandSpec commands[] = {
   [COMMAND_UPDATE] = {
     "update", N_("The node writes a value, which starts a rumor"),
     { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } },
-    .label = N_("write {key} = {value}")
+    .label = N_("write {key} = {value}"),
+    .clauses = { N_("{node} sets {key} = {value}") }
   },
   [COMMAND_DELETE] = {
     "delete", N_("The node deletes a key and issues a death certificate (tombstone)"),
     { { "key", QUO_TYPE_NAME } },
-    .label = N_("delete {key}")
+    .label = N_("delete {key}"),
+    .clauses = { N_("{node} deletes {key}") }
   },
   [COMMAND_TELL] = {
     "tell", N_("The node immediately pushes all its updates to another node"),
     { { "to", QUO_TYPE_NODE } },
-    .label = N_("push updates to {to}")
+    .label = N_("push updates to {to}"),
+    .clauses = { N_("{node} sends to {to}") }
   },
   { NULL }
 };
@@ -604,6 +606,13 @@ static const QuoDataSemantics data_semantics = {
   .no_repair = N_("No running node spreads the update any more, and there is no anti-entropy"),
 };
 
+static const QuoMainOption main_options[] = {
+  { "mode", N_("Mode") },
+  { "fanout", N_("Fanout") },
+  { "stop", N_("Stop spreading") },
+  { NULL },
+};
+
 static const QuoSemantics semantics = {
   .about = QUO_ABOUT_REPLICAS | QUO_ABOUT_SPREAD,
   .algorithm = &quo_gossip_algorithm,
@@ -617,6 +626,10 @@ static const QuoSemantics semantics = {
     [INVARIANT_DELETED] = QUO_TESTED_BY_REMOVAL,
   },
   .remedies = quo_gossip_remedies,
+  .commentary = &quo_gossip_commentary,
+  .main_options = main_options,
+  .section = QUO_SECTION_GOSSIP,
+  .icon = QUO_TOPIC_GOSSIP,
 };
 
 const QuoProtocol quo_gossip = {

@@ -271,4 +271,5 @@ static const QuoBugSpec bugs[] = {
 };
 /* clang-format on */
 
-const QuoAlgorithm quo_gossip_algorithm = { quo_gossip_rules, N_RULES, listings, bugs };
+const QuoAlgorithm quo_gossip_algorithm
+  = { quo_gossip_rules, N_RULES, listings, bugs, .mechanisms = quo_gossip_mechanisms };

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/mechanisms.h"
 #include "base/gettext.h"
 #include "protocol/gossip/rules.h"
 
-static const QuoMechanismSpec specs[] = {
+const QuoMechanismSpec quo_gossip_mechanisms[] = {
   { QUO_EXPLAINS_REVIVAL, RULE_EXPIRED,
     N_ ("{node}'s tombstone for {key} expired after {life|# cycle|# cycles}, so the deleted value "
         "could return") },
@@ -12,5 +11,3 @@ static const QuoMechanismSpec specs[] = {
     N_ ("{node} answered from its own copy, without asking another replica") },
   { 0 },
 };
-
-const QuoMechanisms quo_gossip_mechanisms = { &quo_gossip_algorithm, specs };

@@ -4,6 +4,7 @@
 /* Positions in the tables of rules.c and listings.c. */
 
 #include "contract/decide.h"
+#include "contract/mechanisms.h"
 
 enum
 {
@@ -86,3 +87,4 @@ enum
 
 extern const QuoRuleSpec quo_gossip_rules[N_RULES];
 extern const QuoAlgorithm quo_gossip_algorithm;
+extern const QuoMechanismSpec quo_gossip_mechanisms[];

@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/lease-lock/lease-lock-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "fenced",
@@ -15,5 +16,4 @@ static const QuoBriefSpec briefs[] = {
 
 static const char *const data_invariants[] = { "no-lost-update", NULL };
 
-const QuoCommentary quo_lease_lock_commentary
-  = { "lease-lock", briefs, .data_invariants = data_invariants };
+const QuoCommentary quo_lease_lock_commentary = { briefs, .data_invariants = data_invariants };

@@ -5,6 +5,8 @@
  * second stores a counter. Each other node is a worker: it takes the lock, reads the
  * counter, works, and writes the counter plus one. */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 
@@ -194,3 +196,6 @@ void quo_lease_finish         (QuoCluster *cluster,
 void quo_lease_clear_ghost    (gpointer ghost);
 gsize quo_lease_ghost_bytes (gconstpointer ghost,
                              gsize         n_nodes);
+
+extern const QuoCommentary quo_lease_lock_commentary;
+extern const QuoRemedySpec quo_lease_lock_remedies[];

@@ -8,7 +8,6 @@
 #include "contract/meaning.h"
 #include "contract/work-meaning.h"
 #include "protocol/lease-lock/lease-lock-private.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "C. Gray, D. Cheriton, Leases: An Efficient Fault-Tolerant Mechanism for Distributed "
@@ -413,6 +412,8 @@ static const QuoSemantics semantics = {
   .fencing = "fencing=true",
   .deadline = QUO_DEADLINE_EXPIRY,
   .remedies = quo_lease_lock_remedies,
+  .commentary = &quo_lease_lock_commentary,
+  .section = QUO_SECTION_ELECTIONS,
 };
 
 const QuoProtocol quo_lease_lock = {

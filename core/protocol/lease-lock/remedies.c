@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/remedies.h"
-
 #include "base/gettext.h"
+#include "protocol/lease-lock/lease-lock-private.h"
 
 const QuoRemedySpec quo_lease_lock_remedies[] = {
   {

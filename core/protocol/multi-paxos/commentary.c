@@ -43,4 +43,4 @@ needs_majority (const QuoSimConfig *config)
 static const QuoElectionSpec elections = { needs_majority };
 
 const QuoCommentary quo_multi_paxos_commentary
-  = { "multi-paxos", briefs, phases, .elections = &elections, .data_invariants = data_invariants };
+  = { briefs, phases, .elections = &elections, .data_invariants = data_invariants };

@@ -4,7 +4,9 @@
 /* Multi-Paxos decides each slot of a log by Paxos. A leader runs phase 1 once for all
  * slots. Sections are those of Paxos Made Simple. */
 
+#include "contract/remedy-spec.h"
 #include "contract/row-cache.h"
+#include "protocol/commentary.h"
 #include "protocol/paxos/ballot.h"
 #include "protocol/paxos/tally.h"
 
@@ -218,3 +220,6 @@ gsize quo_multi_paxos_ghost_bytes (gconstpointer ghost,
 
 /* initial.c */
 void quo_multi_paxos_read_initial (QuoInitialDisk *disk);
+
+extern const QuoCommentary quo_multi_paxos_commentary;
+extern const QuoRemedySpec quo_multi_paxos_remedies[];

@@ -6,7 +6,6 @@
 #include "contract/data-meaning.h"
 #include "contract/label.h"
 #include "protocol/multi-paxos/multi-paxos-private.h"
-#include "protocol/remedies.h"
 
 #define OPS (QUO_TAKES (QUO_OP_READ) | QUO_TAKES (QUO_OP_WRITE) | QUO_TAKES (QUO_OP_CAS))
 
@@ -405,6 +404,9 @@ static const QuoSemantics semantics = {
     [INVARIANT_APPLIED_ONCE] = QUO_TESTED_BY_UPDATE,
   },
   .remedies = quo_multi_paxos_remedies,
+  .commentary = &quo_multi_paxos_commentary,
+  .section = QUO_SECTION_PAXOS,
+  .icon = QUO_TOPIC_LEADER,
 };
 
 const QuoProtocol quo_multi_paxos = {

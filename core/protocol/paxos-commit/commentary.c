@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/paxos-commit/paxos-commit-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "free", .bug = "free-is-prepared",
@@ -52,7 +53,6 @@ static const QuoBypassSpec bypasses[] = {
 
 static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
-const QuoCommentary quo_paxos_commit_commentary = {
-  "paxos-commit",          briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
-  .milestones = milestones
-};
+const QuoCommentary quo_paxos_commit_commentary
+  = { briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
+      .milestones = milestones };

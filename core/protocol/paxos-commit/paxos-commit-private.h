@@ -5,7 +5,9 @@
  * part. manager.c is a resource manager, leader.c a leader and learner, acceptor.c an
  * acceptor, and monitor.c has the invariant. paxos-commit.c declares it. */
 
+#include "contract/remedy-spec.h"
 #include "protocol/atomic-commit/site.h"
+#include "protocol/commentary.h"
 
 G_BEGIN_DECLS
 
@@ -308,5 +310,8 @@ void quo_paxos_commit_finish      (QuoCluster *cluster,
 void quo_paxos_commit_clear_ghost (gpointer    ghost);
 gsize quo_paxos_commit_ghost_bytes (gconstpointer ghost,
                                     gsize         n_nodes);
+
+extern const QuoCommentary quo_paxos_commit_commentary;
+extern const QuoRemedySpec quo_paxos_commit_remedies[];
 
 G_END_DECLS

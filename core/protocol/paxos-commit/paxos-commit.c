@@ -4,7 +4,6 @@
 
 #include "base/gettext.h"
 #include "protocol/paxos-commit/paxos-commit-private.h"
-#include "protocol/remedies.h"
 #include "contract/card-spec.h"
 #include "contract/initial-disk.h"
 #include "contract/label.h"
@@ -625,6 +624,9 @@ static const QuoSemantics semantics = {
     [INVARIANT_CONSISTENCY] = QUO_TESTED_BY_UPDATE,
   },
   .remedies = quo_paxos_commit_remedies,
+  .commentary = &quo_paxos_commit_commentary,
+  .section = QUO_SECTION_ATOMIC_COMMIT,
+  .icon = QUO_TOPIC_COMMIT,
 };
 
 const QuoProtocol quo_paxos_commit = {

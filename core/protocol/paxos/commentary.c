@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/paxos/synod-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "adopted",
@@ -29,4 +30,4 @@ static const QuoBypassSpec bypasses[] = {
 static const char *const data_invariants[] = { "agreement", "learned-is-chosen", NULL };
 
 const QuoCommentary quo_paxos_commentary
-  = { "paxos", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants };
+  = { briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants };

@@ -8,7 +8,6 @@
 #include "contract/label.h"
 #include "contract/meaning.h"
 #include "protocol/paxos/synod-private.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "L. Lamport, The Part-Time Parliament, ACM TOCS 1998",
@@ -366,6 +365,9 @@ static const QuoSemantics semantics = {
   .timeout = "retry-timeout",
   .n_timeouts = 3,
   .remedies = quo_paxos_remedies,
+  .commentary = &quo_paxos_commentary,
+  .section = QUO_SECTION_PAXOS,
+  .icon = QUO_TOPIC_LEADER,
 };
 
 const QuoProtocol quo_paxos = {

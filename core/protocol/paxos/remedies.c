@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/remedies.h"
-
 #include "base/gettext.h"
+#include "protocol/paxos/synod-private.h"
 
 const QuoRemedySpec quo_paxos_remedies[] = {
   {

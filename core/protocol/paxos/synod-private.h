@@ -4,6 +4,8 @@
 /* This is Paxos for one decision, which Lamport calls the Synod protocol. Every node is
  * proposer, acceptor and learner. Sections are those of Paxos Made Simple. */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/paxos/ballot.h"
 #include "protocol/paxos/tally.h"
 
@@ -148,3 +150,6 @@ void quo_synod_finish      (QuoCluster *cluster,
 void quo_synod_clear_ghost (gpointer ghost);
 gsize quo_synod_ghost_bytes (gconstpointer ghost,
                              gsize         n_nodes);
+
+extern const QuoCommentary quo_paxos_commentary;
+extern const QuoRemedySpec quo_paxos_remedies[];

@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/phi-accrual/phi-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "suspected",
@@ -13,4 +14,4 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_phi_accrual_commentary = { "phi-accrual", briefs };
+const QuoCommentary quo_phi_accrual_commentary = { briefs };

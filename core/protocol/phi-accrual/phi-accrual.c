@@ -7,7 +7,6 @@
 #include "contract/initial-disk.h"
 #include "contract/meaning.h"
 #include "protocol/phi-accrual/phi-private.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "N. Hayashibara, X. Défago, R. Yared, T. Katayama, The φ Accrual Failure Detector, "
@@ -249,6 +248,8 @@ static const QuoSemantics semantics = {
   .timeout = "heartbeat-interval",
   .n_timeouts = 5,
   .remedies = quo_phi_accrual_remedies,
+  .commentary = &quo_phi_accrual_commentary,
+  .section = QUO_SECTION_FAILURE_DETECTION,
 };
 
 const QuoProtocol quo_phi_accrual = {

@@ -5,6 +5,8 @@
  * watches theirs. Phi is -log10 of the probability that a heartbeat comes even later
  * than now. All times are on the observer's clock. */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 
@@ -125,3 +127,6 @@ void quo_phi_finish      (QuoCluster *cluster,
 void quo_phi_clear_ghost (gpointer    ghost);
 gsize quo_phi_ghost_bytes (gconstpointer ghost,
                            gsize         n_nodes);
+
+extern const QuoCommentary quo_phi_accrual_commentary;
+extern const QuoRemedySpec quo_phi_accrual_remedies[];

@@ -31,6 +31,8 @@
  * section 4.2.
  */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/primary-backup/rules.h"
 #include "protocol/protocol.h"
@@ -594,5 +596,8 @@ quo_backup_first_primary (const QuoNode *node)
 
 void quo_backup_lead_unelected (QuoNode   *node,
                                 QuoBackup *self);
+
+extern const QuoCommentary quo_primary_backup_commentary;
+extern const QuoRemedySpec quo_primary_backup_remedies[];
 
 G_END_DECLS

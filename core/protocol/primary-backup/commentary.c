@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 #include "base/gettext.h"
 #include "contract/meaning.h"
+#include "protocol/primary-backup/backup-private.h"
 #include "protocol/primary-backup/rules.h"
 #include "trace/notes.h"
 #include "trace/scan.h"
@@ -95,4 +96,4 @@ static const QuoBypassSpec bypasses[] = {
 static const char *const data_invariants[] = { "acknowledged-kept", NULL };
 
 const QuoCommentary quo_primary_backup_commentary
-  = { "primary-backup", briefs, .bypasses = bypasses, .data_invariants = data_invariants };
+  = { briefs, .bypasses = bypasses, .data_invariants = data_invariants };

@@ -327,4 +327,5 @@ static const QuoBugSpec bugs[] = {
 };
 /* clang-format on */
 
-const QuoAlgorithm quo_backup_algorithm = { quo_backup_rules, N_RULES, listings, bugs };
+const QuoAlgorithm quo_backup_algorithm
+  = { quo_backup_rules, N_RULES, listings, bugs, .mechanisms = quo_primary_backup_mechanisms };

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/mechanisms.h"
 #include "base/gettext.h"
 #include "protocol/primary-backup/rules.h"
 
-static const QuoMechanismSpec specs[] = {
+const QuoMechanismSpec quo_primary_backup_mechanisms[] = {
   { QUO_EXPLAINS_EARLY_READ, RULE_READ_UNCOMMITTED,
     N_ ("{node} returned {key} = {value} before that write was committed") },
   { QUO_EXPLAINS_STALE_READ, RULE_READ_LEASED,
@@ -37,5 +36,3 @@ static const QuoMechanismSpec specs[] = {
     .unless = RULE_LEAD },
   { 0 },
 };
-
-const QuoMechanisms quo_primary_backup_mechanisms = { &quo_backup_algorithm, specs };

@@ -6,7 +6,6 @@
 #include "contract/commands.h"
 #include "contract/data-meaning.h"
 #include "protocol/primary-backup/backup-private.h"
-#include "protocol/remedies.h"
 #include "contract/card-spec.h"
 #include "contract/label.h"
 #include "contract/meaning.h"
@@ -286,7 +285,8 @@ static const QuoNoteSpec notes[] = {
 static const QuoCommandSpec commands[] = {
   [COMMAND_PROMOTE]
     = { "promote", N_("The node starts a failover. It becomes the primary unless another node has "
-                      "a more up-to-date log"), { { NULL } } },
+                      "a more up-to-date log"), { { NULL } },
+        .clauses = { N_("{node} is promoted") } },
   [COMMAND_CANCEL_WAIT]
     = { "cancel-wait", N_("The primary acknowledges its pending writes without waiting for the "
                           "backups"), { { NULL } }, .is_unsafe = TRUE,
@@ -733,6 +733,13 @@ count_copies (const QuoCluster *cluster)
   return quo_backup_count_copies (quo_cluster_options (cluster), quo_cluster_n_nodes (cluster));
 }
 
+static const QuoMainOption main_options[] = {
+  { "replication", N_("Replication") },
+  { "reads", N_("Reads") },
+  { "fail-over", N_("Failover") },
+  { NULL },
+};
+
 static const QuoSemantics semantics = {
   .data = &(const QuoDataSemantics) { .count_copies = count_copies },
   .algorithm = &quo_backup_algorithm,
@@ -752,6 +759,10 @@ static const QuoSemantics semantics = {
     [INVARIANT_ACKNOWLEDGED_KEPT] = QUO_TESTED_BY_UPDATE,
   },
   .remedies = quo_primary_backup_remedies,
+  .commentary = &quo_primary_backup_commentary,
+  .main_options = main_options,
+  .section = QUO_SECTION_PRIMARY_BACKUP,
+  .icon = QUO_TOPIC_SPECTRUM,
 };
 
 const QuoProtocol quo_primary_backup = {

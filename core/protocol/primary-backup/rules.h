@@ -4,6 +4,7 @@
 /* Positions in the tables of rules.c and listings.c. */
 
 #include "contract/decide.h"
+#include "contract/mechanisms.h"
 
 enum
 {
@@ -150,3 +151,4 @@ enum
 extern const char *const quo_backup_replication_names[];
 extern const QuoRuleSpec quo_backup_rules[N_RULES];
 extern const QuoAlgorithm quo_backup_algorithm;
+extern const QuoMechanismSpec quo_primary_backup_mechanisms[];

@@ -213,6 +213,7 @@ static const QuoSemantics semantics = {
   .guide = guide,
   .unique_results = 1 << INVARIANT_UNIQUE_IDS,
   .totals = 1 << INVARIANT_POSSIBLE_TOTAL,
+  .section = QUO_SECTION_PROGRAMS,
 };
 
 const QuoProtocol quo_program = {

@@ -46,5 +46,4 @@ static const QuoBriefSpec briefs[] = {
 
 static const char *const data_invariants[] = { "deleted-stays-deleted", "siblings-kept", NULL };
 
-const QuoCommentary quo_quorum_store_commentary
-  = { "quorum-store", briefs, .data_invariants = data_invariants };
+const QuoCommentary quo_quorum_store_commentary = { briefs, .data_invariants = data_invariants };

@@ -226,5 +226,9 @@ static const QuoBugSpec bugs[] = {
 };
 /* clang-format on */
 
-const QuoAlgorithm quo_quorum_algorithm
-  = { quo_quorum_rules, N_RULES, listings, bugs, 1 << FIELD_REQUESTS | 1 << FIELD_FLOOR };
+const QuoAlgorithm quo_quorum_algorithm = { quo_quorum_rules,
+                                            N_RULES,
+                                            listings,
+                                            bugs,
+                                            1 << FIELD_REQUESTS | 1 << FIELD_FLOOR,
+                                            .mechanisms = quo_quorum_store_mechanisms };

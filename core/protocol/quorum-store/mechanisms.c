@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/mechanisms.h"
 #include "base/gettext.h"
 #include "protocol/quorum-store/rules.h"
 
-static const QuoMechanismSpec specs[] = {
+const QuoMechanismSpec quo_quorum_store_mechanisms[] = {
   { QUO_EXPLAINS_REVIVAL, RULE_BURY,
     N_ ("{node}'s tombstone for {key} expired after {life}, so the deleted value could return") },
   { QUO_EXPLAINS_STALE_READ, RULE_OVERLAP,
@@ -23,5 +22,3 @@ static const QuoMechanismSpec specs[] = {
     N_ ("{node} timed out after {timeout} with {answers|# answer|# answers}, but R is {needed}") },
   { 0 },
 };
-
-const QuoMechanisms quo_quorum_store_mechanisms = { &quo_quorum_algorithm, specs };

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "clock/version.h"
 #include "protocol/protocol.h"
@@ -657,5 +659,8 @@ gboolean quo_quorum_has_other_quorums (const QuoSimConfig *config);
 char *quo_quorum_explain_no_overlap (const QuoSimConfig *config);
 void  quo_quorum_report_overlap     (QuoNode                *node,
                                      const QuoQuorumRequest *read);
+
+extern const QuoCommentary quo_quorum_store_commentary;
+extern const QuoRemedySpec quo_quorum_store_remedies[];
 
 G_END_DECLS

@@ -9,7 +9,6 @@
 #include "contract/work-meaning.h"
 #include "protocol/quorum-store/quorum-private.h"
 #include "protocol/registry-private.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "G. DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, "
@@ -732,6 +731,14 @@ static const QuoWorkSemantics work_semantics = {
   .retention_timers = 1 << TIMER_TOMBSTONE,
 };
 
+static const QuoMainOption main_options[] = {
+  { "replicas", .other_nodes = "proxies" },
+  { "read-quorum", .at_most = "replicas", .level = "read-level" },
+  { "write-quorum", .at_most = "replicas", .level = "write-level" },
+  { "read-repair", N_("Read repair") },
+  { NULL },
+};
+
 static const QuoSemantics semantics = {
   .work = &work_semantics,
   .algorithm = &quo_quorum_algorithm,
@@ -752,6 +759,10 @@ static const QuoSemantics semantics = {
     [INVARIANT_DELETED] = QUO_TESTED_BY_REMOVAL,
   },
   .remedies = quo_quorum_store_remedies,
+  .commentary = &quo_quorum_store_commentary,
+  .main_options = main_options,
+  .section = QUO_SECTION_QUORUMS,
+  .icon = QUO_TOPIC_PRACTICE,
 };
 
 const QuoProtocol quo_quorum_store = {

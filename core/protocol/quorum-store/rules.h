@@ -4,6 +4,7 @@
 /* Positions in the tables of rules.c and listings.c. */
 
 #include "contract/decide.h"
+#include "contract/mechanisms.h"
 
 enum
 {
@@ -118,3 +119,4 @@ enum
 
 extern const QuoRuleSpec quo_quorum_rules[N_RULES];
 extern const QuoAlgorithm quo_quorum_algorithm;
+extern const QuoMechanismSpec quo_quorum_store_mechanisms[];

@@ -419,4 +419,5 @@ static const QuoBugSpec bugs[] = {
 };
 /* clang-format on */
 
-const QuoAlgorithm quo_raft_algorithm = { quo_raft_rules, N_RULES, listings, bugs };
+const QuoAlgorithm quo_raft_algorithm
+  = { quo_raft_rules, N_RULES, listings, bugs, .mechanisms = quo_raft_mechanisms };

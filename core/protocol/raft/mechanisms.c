@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/mechanisms.h"
 #include "base/gettext.h"
 #include "protocol/raft/rules.h"
 
-static const QuoMechanismSpec specs[] = {
+const QuoMechanismSpec quo_raft_mechanisms[] = {
   { QUO_EXPLAINS_STALE_READ, RULE_READ_COPY,
     N_ ("{node} answered from its own copy, without confirmation by a majority") },
   { QUO_EXPLAINS_STALE_READ, RULE_READ_LEASED,
@@ -27,5 +26,3 @@ static const QuoMechanismSpec specs[] = {
     N_ ("{node} stepped down, because no majority answered within the election timeout") },
   { 0 },
 };
-
-const QuoMechanisms quo_raft_mechanisms = { &quo_raft_algorithm, specs };

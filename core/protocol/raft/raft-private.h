@@ -26,6 +26,8 @@
  * dissertation.
  */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 #include "protocol/raft/rules.h"
@@ -810,5 +812,8 @@ gboolean quo_raft_nodes_are_quorum (const QuoCluster *cluster, guint leader, con
 /* initial.c */
 void quo_raft_read_initial (QuoInitialDisk *disk);
 gboolean quo_raft_initial_has_members (const QuoSimConfig *config, const QuoInitial *row);
+
+extern const QuoCommentary quo_raft_commentary;
+extern const QuoRemedySpec quo_raft_remedies[];
 
 G_END_DECLS

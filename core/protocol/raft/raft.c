@@ -8,7 +8,6 @@
 #include "contract/label.h"
 #include "contract/work-meaning.h"
 #include "protocol/raft/ghost-private.h"
-#include "protocol/remedies.h"
 
 static const char * const sources[] = {
   "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, 2014",
@@ -751,6 +750,13 @@ static const QuoGuideSpec guide[] = {
   { NULL },
 };
 
+static const QuoMainOption main_options[] = {
+  { "election-timeout", N_("Election timeout") },
+  { "heartbeat-interval", N_("Heartbeat") },
+  { "reads", N_("Reads") },
+  { NULL },
+};
+
 static const QuoSemantics semantics = {
   .epochs = NC_ ("name", "terms"),
   .data = &(const QuoDataSemantics){ .is_quorum = quo_raft_nodes_are_quorum },
@@ -775,6 +781,10 @@ static const QuoSemantics semantics = {
     [INVARIANT_READ_LATEST] = QUO_TESTED_BY_READ,
   },
   .remedies = quo_raft_remedies,
+  .commentary = &quo_raft_commentary,
+  .main_options = main_options,
+  .section = QUO_SECTION_RAFT,
+  .icon = QUO_TOPIC_LEADER,
 };
 
 const QuoProtocol quo_raft = {

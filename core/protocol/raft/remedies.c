@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/remedies.h"
-
 #include "base/gettext.h"
 #include "protocol/elections.h"
+#include "protocol/raft/raft-private.h"
 
 const QuoRemedySpec quo_raft_remedies[] = {
   {

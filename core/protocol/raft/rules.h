@@ -4,6 +4,7 @@
 /* Positions in the tables of rules.c and listings.c. */
 
 #include "contract/decide.h"
+#include "contract/mechanisms.h"
 
 enum
 {
@@ -132,3 +133,4 @@ enum
 
 extern const QuoRuleSpec quo_raft_rules[N_RULES];
 extern const QuoAlgorithm quo_raft_algorithm;
+extern const QuoMechanismSpec quo_raft_mechanisms[];

@@ -2,6 +2,7 @@
 
 #include "protocol/commentary.h"
 #include "base/gettext.h"
+#include "protocol/replicated-register/replicated-private.h"
 #include "protocol/replicated-register/rules.h"
 #include "trace/scan.h"
 
@@ -86,4 +87,4 @@ static const char *const data_invariants[]
   = { "no-lost-write", "no-resurfacing", "counter-is-sum", NULL };
 
 const QuoCommentary quo_replicated_register_commentary
-  = { "replicated-register", briefs, .data_invariants = data_invariants };
+  = { briefs, .data_invariants = data_invariants };

@@ -283,4 +283,5 @@ static const QuoBugSpec bugs[] = {
 };
 /* clang-format on */
 
-const QuoAlgorithm quo_replicated_algorithm = { quo_replicated_rules, N_RULES, listings, bugs };
+const QuoAlgorithm quo_replicated_algorithm = { quo_replicated_rules, N_RULES, listings, bugs,
+                                                .mechanisms = quo_replicated_register_mechanisms };

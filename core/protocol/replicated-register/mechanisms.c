@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/mechanisms.h"
 #include "base/gettext.h"
 #include "protocol/replicated-register/rules.h"
 
-static const QuoMechanismSpec specs[] = {
+const QuoMechanismSpec quo_replicated_register_mechanisms[] = {
   { QUO_EXPLAINS_LOSS, RULE_STORE,
     N_ ("The write's timestamp, {stamp}, was too old: {node} kept {own}, whose timestamp is "
         "{own-stamp}"),
@@ -21,5 +20,3 @@ static const QuoMechanismSpec specs[] = {
     N_ ("{node} answered from its own copy, without asking another replica") },
   { 0 },
 };
-
-const QuoMechanisms quo_replicated_register_mechanisms = { &quo_replicated_algorithm, specs };

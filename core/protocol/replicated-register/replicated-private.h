@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "crdt/counter.h"
 #include "crdt/register.h"
@@ -446,5 +448,8 @@ QuoLwwRegister quo_replicated_watch_stamp    (QuoCluster                 *cluste
                                               const QuoReplicatedHistory *history,
                                               const GArray               *seen,
                                               const QuoReplicatedFact    *fact);
+
+extern const QuoCommentary quo_replicated_register_commentary;
+extern const QuoRemedySpec quo_replicated_register_remedies[];
 
 G_END_DECLS

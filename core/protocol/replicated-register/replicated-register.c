@@ -4,7 +4,6 @@
 
 #include "base/gettext.h"
 #include "protocol/replicated-register/replicated-private.h"
-#include "protocol/remedies.h"
 #include "contract/card-spec.h"
 #include "contract/label.h"
 #include "contract/meaning.h"
@@ -580,6 +579,12 @@ static const QuoDefaultSpec defaults[] = {
   { NULL },
 };
 
+static const QuoMainOption main_options[] = {
+  { "type", N_("Type") },
+  { "clock", N_("Clock") },
+  { NULL },
+};
+
 static const QuoSemantics semantics = {
   .about = QUO_ABOUT_REPLICAS,
   .algorithm = &quo_replicated_algorithm,
@@ -596,6 +601,10 @@ static const QuoSemantics semantics = {
     [INVARIANT_COUNTER] = QUO_TESTED_BY_UPDATE,
   },
   .remedies = quo_replicated_register_remedies,
+  .commentary = &quo_replicated_register_commentary,
+  .main_options = main_options,
+  .section = QUO_SECTION_CRDTS,
+  .icon = QUO_TOPIC_CONFLICTS,
 };
 
 const QuoProtocol quo_replicated_register = {

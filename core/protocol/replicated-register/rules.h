@@ -4,6 +4,7 @@
 /* Positions in the tables of rules.c and listings.c. */
 
 #include "contract/decide.h"
+#include "contract/mechanisms.h"
 
 enum
 {
@@ -98,3 +99,4 @@ enum
 
 extern const QuoRuleSpec quo_replicated_rules[N_RULES];
 extern const QuoAlgorithm quo_replicated_algorithm;
+extern const QuoMechanismSpec quo_replicated_register_mechanisms[];

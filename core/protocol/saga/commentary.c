@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/saga/saga-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "abandoned",
@@ -30,5 +31,4 @@ static const QuoPhaseSpec phases[] = {
 
 static const char *const data_invariants[] = { "all-or-nothing", "at-most-once", NULL };
 
-const QuoCommentary quo_saga_commentary
-  = { "saga", briefs, phases, .data_invariants = data_invariants };
+const QuoCommentary quo_saga_commentary = { briefs, phases, .data_invariants = data_invariants };

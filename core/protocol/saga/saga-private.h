@@ -4,6 +4,8 @@
 /* The first node is the orchestrator, and each other node is a service. A saga books
  * one unit at each service in turn, so a step is named by its node. */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 
@@ -152,3 +154,6 @@ void quo_saga_finish       (QuoCluster *cluster,
 void quo_saga_clear_ghost  (gpointer ghost);
 gsize quo_saga_ghost_bytes (gconstpointer ghost,
                             gsize         n_nodes);
+
+extern const QuoCommentary quo_saga_commentary;
+extern const QuoRemedySpec quo_saga_remedies[];

@@ -4,7 +4,6 @@
 
 #include "base/gettext.h"
 #include "protocol/saga/saga-private.h"
-#include "protocol/remedies.h"
 #include "contract/card-spec.h"
 #include "contract/initial-disk.h"
 #include "contract/label.h"
@@ -393,6 +392,9 @@ static const QuoSemantics semantics = {
                        [SAGA_COMPLETED] = QUO_MEANS_COMMITTED,
                        [SAGA_COMPENSATED] = QUO_MEANS_COMPENSATED },
   .timer_triggers = { "rejection or timeout" },
+  .commentary = &quo_saga_commentary,
+  .section = QUO_SECTION_ATOMIC_COMMIT,
+  .icon = QUO_TOPIC_COMMIT,
 };
 
 const QuoProtocol quo_saga = {

@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/swim/swim-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "suspects",
@@ -21,4 +22,4 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_swim_commentary = { "swim", briefs };
+const QuoCommentary quo_swim_commentary = { briefs };

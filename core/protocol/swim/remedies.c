@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/remedies.h"
-
 #include "base/gettext.h"
+#include "protocol/swim/swim-private.h"
 
 const QuoRemedySpec quo_swim_remedies[] = {
   {

@@ -23,6 +23,8 @@
  * Goldszmidt, On Scalable and Efficient Distributed Failure Detectors, PODC 2001.
  */
 
+#include "contract/remedy-spec.h"
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 
@@ -495,5 +497,8 @@ void quo_swim_check       (QuoCluster *cluster,
 void quo_swim_clear_ghost (gpointer    ghost);
 gsize quo_swim_ghost_bytes (gconstpointer ghost,
                             gsize         n_nodes);
+
+extern const QuoCommentary quo_swim_commentary;
+extern const QuoRemedySpec quo_swim_remedies[];
 
 G_END_DECLS

@@ -5,7 +5,6 @@
 #include "base/gettext.h"
 #include "protocol/registry-private.h"
 #include "protocol/swim/swim-private.h"
-#include "protocol/remedies.h"
 #include "contract/card-spec.h"
 #include "contract/initial-disk.h"
 #include "contract/label.h"
@@ -564,6 +563,9 @@ static const QuoSemantics semantics = {
   .remedies = quo_swim_remedies,
   .find_detection_time = find_detection_time,
   .work = &(const QuoWorkSemantics) { .trust_fields = 1 << FIELD_MEMBERS },
+  .commentary = &quo_swim_commentary,
+  .section = QUO_SECTION_FAILURE_DETECTION,
+  .icon = QUO_TOPIC_GOSSIP,
 };
 
 const QuoProtocol quo_swim = {

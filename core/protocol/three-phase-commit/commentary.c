@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/three-phase-commit/three-phase-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "silence",
@@ -60,7 +61,6 @@ static const QuoBypassSpec bypasses[] = {
 
 static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
-const QuoCommentary quo_three_phase_commit_commentary = {
-  "three-phase-commit",    briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
-  .milestones = milestones
-};
+const QuoCommentary quo_three_phase_commit_commentary
+  = { briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
+      .milestones = milestones };

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/remedies.h"
-
 #include "base/gettext.h"
+#include "protocol/three-phase-commit/three-phase-private.h"
 
 const QuoRemedySpec quo_three_phase_commit_remedies[] = {
   {

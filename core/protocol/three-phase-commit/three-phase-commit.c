@@ -4,7 +4,6 @@
 
 #include "base/gettext.h"
 #include "protocol/three-phase-commit/three-phase-private.h"
-#include "protocol/remedies.h"
 #include "contract/card-spec.h"
 #include "contract/initial-disk.h"
 #include "contract/label.h"
@@ -541,6 +540,9 @@ static const QuoSemantics semantics = {
     [INVARIANT_NONBLOCKING] = QUO_TESTED_BY_UPDATE,
   },
   .remedies = quo_three_phase_commit_remedies,
+  .commentary = &quo_three_phase_commit_commentary,
+  .section = QUO_SECTION_ATOMIC_COMMIT,
+  .icon = QUO_TOPIC_COMMIT,
 };
 
 const QuoProtocol quo_three_phase_commit = {

@@ -6,7 +6,9 @@
  * goes on without the coordinator. coordinator.c and participant.c are the two sides,
  * and monitor.c has the invariant. three-phase-commit.c declares it. */
 
+#include "contract/remedy-spec.h"
 #include "protocol/atomic-commit/site.h"
+#include "protocol/commentary.h"
 
 G_BEGIN_DECLS
 
@@ -298,5 +300,8 @@ void quo_3pc_check  (QuoCluster *cluster,
                      guint       node);
 void quo_3pc_finish (QuoCluster *cluster,
                      gpointer    ghost);
+
+extern const QuoCommentary quo_three_phase_commit_commentary;
+extern const QuoRemedySpec quo_three_phase_commit_remedies[];
 
 G_END_DECLS

@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 #include "base/gettext.h"
 #include "protocol/two-phase-commit/rules.h"
+#include "protocol/two-phase-commit/two-phase-private.h"
 #include "trace/moment.h"
 
 static const QuoBriefSpec briefs[] = {
@@ -83,7 +84,6 @@ static const QuoBypassSpec bypasses[] = {
 
 static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
-const QuoCommentary quo_two_phase_commit_commentary = {
-  "two-phase-commit",      briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
-  .milestones = milestones
-};
+const QuoCommentary quo_two_phase_commit_commentary
+  = { briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
+      .milestones = milestones };

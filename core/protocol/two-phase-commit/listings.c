@@ -311,4 +311,5 @@ static const QuoBugSpec bugs[] = {
 };
 /* clang-format on */
 
-const QuoAlgorithm quo_2pc_algorithm = { quo_2pc_rules, N_RULES, listings, bugs };
+const QuoAlgorithm quo_2pc_algorithm
+  = { quo_2pc_rules, N_RULES, listings, bugs, .mechanisms = quo_two_phase_commit_mechanisms };

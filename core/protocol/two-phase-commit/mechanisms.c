@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/mechanisms.h"
 #include "base/gettext.h"
 #include "protocol/two-phase-commit/rules.h"
 
-static const QuoMechanismSpec specs[] = {
+const QuoMechanismSpec quo_two_phase_commit_mechanisms[] = {
   { QUO_EXPLAINS_DOUBT, RULE_STAY_IN_DOUBT,
     N_ ("{node} voted YES on T{id}, so it may not decide alone") },
   { QUO_EXPLAINS_TIMEOUT, RULE_VOTES_OVERDUE,
@@ -16,5 +15,3 @@ static const QuoMechanismSpec specs[] = {
         "{message.key}") },
   { 0 },
 };
-
-const QuoMechanisms quo_two_phase_commit_mechanisms = { &quo_2pc_algorithm, specs };

@@ -3,6 +3,7 @@
 
 /* Positions in the tables of rules.c and listings.c. */
 
+#include "contract/mechanisms.h"
 #include "protocol/atomic-commit/rules.h"
 
 enum
@@ -101,3 +102,4 @@ enum
 
 extern const QuoRuleSpec quo_2pc_rules[N_RULES];
 extern const QuoAlgorithm quo_2pc_algorithm;
+extern const QuoMechanismSpec quo_two_phase_commit_mechanisms[];

@@ -4,7 +4,6 @@
 
 #include "base/gettext.h"
 #include "protocol/two-phase-commit/two-phase-private.h"
-#include "protocol/remedies.h"
 #include "contract/card-spec.h"
 #include "contract/initial-disk.h"
 #include "contract/label.h"
@@ -301,7 +300,8 @@ static const QuoCommandSpec commands[] = {
   [COMMAND_REFUSE]
     = { "refuse", N_("The node votes to abort the next transaction"),
         { { NULL } },
-        .label = N_("refuse next transaction") },
+        .label = N_("refuse next transaction"),
+        .clauses = { N_("{node} will vote no") } },
   { NULL },
 };
 
@@ -542,6 +542,13 @@ static const QuoDefaultSpec defaults[] = {
 
 static const QuoGuideSpec guide[] = { { "isolation" }, { NULL } };
 
+static const QuoMainOption main_options[] = {
+  { "variant", N_("Variant") },
+  { "vote-timeout", N_("Vote timeout") },
+  { "cooperative-termination", N_("Cooperative termination") },
+  { NULL },
+};
+
 static const QuoSemantics semantics = {
   .algorithm = &quo_2pc_algorithm,
   .about = QUO_ABOUT_COMMIT,
@@ -567,6 +574,10 @@ static const QuoSemantics semantics = {
     [INVARIANT_LOCKS] = QUO_TESTED_BY_UPDATE,
   },
   .remedies = quo_two_phase_commit_remedies,
+  .commentary = &quo_two_phase_commit_commentary,
+  .main_options = main_options,
+  .section = QUO_SECTION_ATOMIC_COMMIT,
+  .icon = QUO_TOPIC_COMMIT,
 };
 
 const QuoProtocol quo_two_phase_commit = {

@@ -7,7 +7,9 @@
  * declares it. */
 
 #include "contract/parts.h"
+#include "contract/remedy-spec.h"
 #include "protocol/atomic-commit/site.h"
+#include "protocol/commentary.h"
 #include "protocol/two-phase-commit/rules.h"
 
 G_BEGIN_DECLS
@@ -307,5 +309,8 @@ void quo_2pc_check  (QuoCluster *cluster,
                      guint       node);
 void quo_2pc_finish (QuoCluster *cluster,
                      gpointer    ghost);
+
+extern const QuoCommentary quo_two_phase_commit_commentary;
+extern const QuoRemedySpec quo_two_phase_commit_remedies[];
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 /* Processes compute and exchange messages. Every event gets a Lamport, a vector and
  * a hybrid stamp. Some events write a value, which then travels with its dot. */
 
+#include "protocol/commentary.h"
 #include "protocol/loops.h"
 #include "protocol/vector-clocks/rules.h"
 #include "clock/hybrid.h"
@@ -209,5 +210,7 @@ void quo_clocks_finish      (QuoCluster *cluster,
 void quo_clocks_clear_ghost (gpointer    ghost);
 gsize quo_clocks_ghost_bytes (gconstpointer ghost,
                               gsize         n_nodes);
+
+extern const QuoCommentary quo_vector_clocks_commentary;
 
 G_END_DECLS

@@ -2,6 +2,7 @@
 
 #include "protocol/commentary.h"
 #include "base/gettext.h"
+#include "protocol/vector-clocks/clocks-private.h"
 #include "protocol/vector-clocks/rules.h"
 
 static const QuoBriefSpec briefs[] = {
@@ -20,5 +21,4 @@ static const QuoBriefSpec briefs[] = {
 
 static const char *const data_invariants[] = { "siblings", NULL };
 
-const QuoCommentary quo_vector_clocks_commentary
-  = { "vector-clocks", briefs, .data_invariants = data_invariants };
+const QuoCommentary quo_vector_clocks_commentary = { briefs, .data_invariants = data_invariants };

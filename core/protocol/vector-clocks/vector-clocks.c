@@ -176,13 +176,16 @@ static const QuoNoteSpec notes[] = {
 static const QuoCommandSpec commands[] = {
   [COMMAND_LOCAL]
     = { "local", N_("A local event"), { { "name", QUO_TYPE_NAME } },
-        .label = N_("local event {name}") },
+        .label = N_("local event {name}"),
+        .clauses = { N_("{node} has the local event {name}"), N_("{node} has a local event") } },
   [COMMAND_SEND]
     = { "send", N_("Send a message to another process"),
-        { { "to", QUO_TYPE_NODE }, { "name", QUO_TYPE_NAME } } },
+        { { "to", QUO_TYPE_NODE }, { "name", QUO_TYPE_NAME } },
+        .clauses = { N_("{node} sends {name} to {to}"), N_("{node} sends to {to}") } },
   [COMMAND_UPDATE]
     = { "update", N_("Write a value that overwrites all values known to the process"),
-        { { "value", QUO_TYPE_NAME } } },
+        { { "value", QUO_TYPE_NAME } },
+        .clauses = { N_("{node} writes {value}") } },
   [COMMAND_BLIND]
     = { "blind-update",
         N_("Write a value without reading first (a blind write), so that no value is overwritten"),
@@ -344,12 +347,20 @@ static const QuoWorkSemantics work_semantics = {
   .load_timers = 1 << TIMER_LOCAL | 1 << TIMER_SEND,
 };
 
+static const QuoMainOption main_options[] = {
+  { NULL },
+};
+
 static const QuoSemantics semantics = {
   .work = &work_semantics,
   .about = QUO_ABOUT_CLOCKS,
   .algorithm = &quo_clocks_algorithm,
   .data = &data_semantics,
   .restart_roles = 1 << ROLE_STOPPED,
+  .commentary = &quo_vector_clocks_commentary,
+  .main_options = main_options,
+  .section = QUO_SECTION_CLOCKS,
+  .icon = QUO_TOPIC_CLOCKS,
 };
 
 const QuoProtocol quo_vector_clocks = {

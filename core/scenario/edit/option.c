@@ -70,8 +70,8 @@ check_limits (QuoScenario *before, QuoScenario *after, GError **error)
       if (!has_limit || measure_excess (after, option) <= measure_excess (before, option))
         continue;
 
-      g_autofree char *title = quo_main_option_title (option);
-      g_autofree char *limit = quo_main_option_title (find_limit (after, option));
+      g_autofree char *title = quo_main_option_title (option, declaration);
+      g_autofree char *limit = quo_main_option_title (find_limit (after, option), declaration);
 
       /* Translators: two options and their values, as in “R (4) cannot exceed N (3).” */
       g_set_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_RANGE,

@@ -8,30 +8,14 @@
 
 #include <string.h>
 
-/* An action takes the first of its clauses for which it has all the keys. */
 static const struct
 {
   const char *action, *clause;
-  const char *protocol; /* of a command */
 } clauses[] = {
-  { "crash", N_ ("{node} crashes") },
-  { "restart", N_ ("{node} restarts") },
-  { "pause", N_ ("{node} pauses") },
-  { "resume", N_ ("{node} resumes") },
-  { "isolate", N_ ("{node} is isolated") },
-  { "lose-disk", N_ ("{node} loses its disk") },
+  { "crash", N_ ("{node} crashes") },       { "restart", N_ ("{node} restarts") },
+  { "pause", N_ ("{node} pauses") },        { "resume", N_ ("{node} resumes") },
+  { "isolate", N_ ("{node} is isolated") }, { "lose-disk", N_ ("{node} loses its disk") },
   { "heal", N_ ("the network heals") },
-  { "refuse", N_ ("{node} will vote no"), "two-phase-commit" },
-  { "local", N_ ("{node} has the local event {name}"), "vector-clocks" },
-  { "local", N_ ("{node} has a local event"), "vector-clocks" },
-  { "send", N_ ("{node} sends {name} to {to}"), "vector-clocks" },
-  { "send", N_ ("{node} sends to {to}"), "vector-clocks" },
-  { "update", N_ ("{node} writes {value}"), "vector-clocks" },
-  { "update", N_ ("{node} sets {key} = {value}"), "gossip" },
-  { "delete", N_ ("{node} deletes {key}"), "gossip" },
-  { "tell", N_ ("{node} sends to {to}"), "gossip" },
-  { "promote", N_ ("{node} is promoted"), "primary-backup" },
-  { "evict", N_ ("{node} evicts {key}"), "best-effort" },
 };
 
 /* Returns @time with four digits, or more to keep its milliseconds: "67.02 ms", "12.345 s". */
@@ -63,6 +47,20 @@ fill_clause (const char *clause, const QuoJson *action)
   return g_string_free (g_steal_pointer (&text), FALSE);
 }
 
+/* Returns NULL unless @id is a command with a clause for the keys of @action. */
+static char *
+word_command (const QuoDeclaration *declaration, const char *id, const QuoJson *action)
+{
+  int nth = quo_declaration_find_command (declaration, id);
+  const QuoCommandSpec *command = nth >= 0 ? &declaration->commands[nth] : NULL;
+  char *clause = NULL;
+
+  for (guint i = 0; command != NULL && i < G_N_ELEMENTS (command->clauses); i++)
+    if (clause == NULL && command->clauses[i] != NULL)
+      clause = fill_clause (_ (command->clauses[i]), action);
+  return clause;
+}
+
 static QuoJson *
 with_rounded_times (const QuoJson *action)
 {
@@ -91,14 +89,15 @@ quo_scenario_action_sentence (QuoScenario *self, guint nth)
 {
   g_return_val_if_fail (nth < quo_scenario_n_actions (self), NULL);
 
-  const char *protocol = quo_scenario_protocol (self)->declaration.id;
+  const char *id = quo_scenario_action_id (self, nth);
   g_autoptr (QuoJson) action
     = with_rounded_times (quo_json_nth (quo_json_get (quo_scenario_json (self), "script"), nth));
   g_autofree char *clause = NULL;
 
   for (guint i = 0; i < G_N_ELEMENTS (clauses) && clause == NULL; i++)
-    if (g_str_equal (clauses[i].action, quo_scenario_action_id (self, nth))
-        && (clauses[i].protocol == NULL || g_str_equal (clauses[i].protocol, protocol)))
+    if (g_str_equal (clauses[i].action, id))
       clause = fill_clause (_ (clauses[i].clause), action);
+  if (clause == NULL)
+    clause = word_command (&quo_scenario_protocol (self)->declaration, id, action);
   return quo_scenario_word_action (self, action, clause);
 }

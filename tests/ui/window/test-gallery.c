@@ -47,7 +47,7 @@ index_lists_every_scenario (Fixture *fixture, gconstpointer data)
     {
       g_autoptr (GPtrArray) items = quo_gallery_section_items (section, gallery);
 
-      if (section->protocols[0] != NULL)
+      if (section->declared != QUO_SECTION_OTHER)
         n_listed += items->len;
     }
   g_assert_cmpuint (n_files, >, 200);

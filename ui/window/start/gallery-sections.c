@@ -2,6 +2,9 @@
 
 #include "window/start/gallery-sections.h"
 
+#include "contract/meaning.h"
+#include "protocol/protocol.h"
+
 #include <glib/gi18n-lib.h>
 
 static const QuoGallerySection sections[] = {
@@ -29,25 +32,22 @@ static const QuoGallerySection sections[] = {
     .prefix = "strategies/" },
   { QUO_GALLERY_PAPERS, N_ ("Papers"), N_ ("Experiments that reproduce published results."),
     .prefix = "papers/" },
-  { QUO_GALLERY_CONSENSUS, N_ ("Raft"), .protocols = { "raft" } },
-  { QUO_GALLERY_CONSENSUS, N_ ("Paxos"), .protocols = { "paxos", "multi-paxos" } },
+  { QUO_GALLERY_CONSENSUS, N_ ("Raft"), .declared = QUO_SECTION_RAFT },
+  { QUO_GALLERY_CONSENSUS, N_ ("Paxos"), .declared = QUO_SECTION_PAXOS },
   { QUO_GALLERY_TRANSACTIONS, N_ ("Atomic commit and sagas"),
-    .protocols = { "two-phase-commit", "three-phase-commit", "paxos-commit", "saga" } },
+    .declared = QUO_SECTION_ATOMIC_COMMIT },
   { QUO_GALLERY_REPLICATION, N_ ("Primary-backup and chain"),
-    .protocols = { "primary-backup", "chain-replication" } },
-  { QUO_GALLERY_REPLICATION, N_ ("Quorum replication"), .protocols = { "quorum-store" } },
-  { QUO_GALLERY_CAUSALITY, N_ ("Causal consistency"),
-    .protocols = { "causal-broadcast", "causal-store" } },
-  { QUO_GALLERY_CAUSALITY, N_ ("Clocks and snapshots"),
-    .protocols = { "vector-clocks", "chandy-lamport" } },
-  { QUO_GALLERY_CAUSALITY, N_ ("CRDTs"), .protocols = { "replicated-register" } },
-  { QUO_GALLERY_GOSSIP, N_ ("Gossip"), .protocols = { "gossip" } },
-  { QUO_GALLERY_GOSSIP, N_ ("Failure detection"), .protocols = { "swim", "phi-accrual" } },
-  { QUO_GALLERY_CONSENSUS, N_ ("Elections and locks"), .protocols = { "bully", "lease-lock" } },
-  { QUO_GALLERY_REPLICATION, N_ ("Caches and best effort"), .protocols = { "best-effort" } },
-  { QUO_GALLERY_PAPERS, N_ ("Maelstrom programs"), .protocols = { "program" } },
-  /* The last section takes the protocols that are not listed above. */
-  { QUO_GALLERY_PAPERS, .title = N_ ("Other protocols") },
+    .declared = QUO_SECTION_PRIMARY_BACKUP },
+  { QUO_GALLERY_REPLICATION, N_ ("Quorum replication"), .declared = QUO_SECTION_QUORUMS },
+  { QUO_GALLERY_CAUSALITY, N_ ("Causal consistency"), .declared = QUO_SECTION_CAUSAL_CONSISTENCY },
+  { QUO_GALLERY_CAUSALITY, N_ ("Clocks and snapshots"), .declared = QUO_SECTION_CLOCKS },
+  { QUO_GALLERY_CAUSALITY, N_ ("CRDTs"), .declared = QUO_SECTION_CRDTS },
+  { QUO_GALLERY_GOSSIP, N_ ("Gossip"), .declared = QUO_SECTION_GOSSIP },
+  { QUO_GALLERY_GOSSIP, N_ ("Failure detection"), .declared = QUO_SECTION_FAILURE_DETECTION },
+  { QUO_GALLERY_CONSENSUS, N_ ("Elections and locks"), .declared = QUO_SECTION_ELECTIONS },
+  { QUO_GALLERY_REPLICATION, N_ ("Caches and best effort"), .declared = QUO_SECTION_CACHES },
+  { QUO_GALLERY_PAPERS, N_ ("Maelstrom programs"), .declared = QUO_SECTION_PROGRAMS },
+  { QUO_GALLERY_PAPERS, N_ ("Other protocols"), .declared = QUO_SECTION_OTHER },
 };
 
 /* Returns the translated title. */
@@ -80,14 +80,12 @@ quo_gallery_section (guint index)
   return index < G_N_ELEMENTS (sections) ? &sections[index] : NULL;
 }
 
-static const QuoGallerySection *
-section_of (const char *protocol)
+static QuoSection
+find_section (const char *id)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (sections); i++)
-    for (guint j = 0; j < G_N_ELEMENTS (sections[i].protocols); j++)
-      if (g_strcmp0 (sections[i].protocols[j], protocol) == 0)
-        return &sections[i];
-  return &sections[G_N_ELEMENTS (sections) - 1];
+  const QuoProtocol *protocol = quo_protocol_find (id);
+
+  return protocol != NULL ? quo_semantics_of (&protocol->declaration)->section : QUO_SECTION_OTHER;
 }
 
 static gboolean
@@ -99,7 +97,7 @@ contains (const QuoGallerySection *section, const QuoGalleryItem *item)
     return g_strv_contains ((const char *const *) item->tags, section->tag);
   if (section->prefix != NULL)
     return g_str_has_prefix (item->name, section->prefix);
-  return item->protocol != NULL && section_of (item->protocol) == section;
+  return item->protocol != NULL && find_section (item->protocol) == section->declared;
 }
 
 /**

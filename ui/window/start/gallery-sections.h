@@ -4,6 +4,7 @@
 /* The index of the gallery: categories, each of which has sections. Each scenario is in the section
  * of its protocol, and may also be in a collection such as Exercises. */
 
+#include "contract/appearance.h"
 #include "window/start/gallery.h"
 
 G_BEGIN_DECLS
@@ -24,11 +25,11 @@ typedef enum
 typedef struct
 {
   QuoGalleryCategory category;
-  const char *title;        /* untranslated */
-  const char *description;  /* untranslated; NULL for a protocol section */
-  const char *tag;          /* a collection has the items with this tag, */
-  const char *prefix;       /* or those whose name begins like this */
-  const char *protocols[4]; /* the ids that a protocol section covers */
+  const char *title;       /* untranslated */
+  const char *description; /* untranslated; NULL for a protocol section */
+  const char *tag;         /* a collection has the items with this tag, */
+  const char *prefix;      /* or those whose name begins like this */
+  QuoSection declared;     /* any other section has the protocols that declare this */
 } QuoGallerySection;
 
 const char *quo_gallery_category_title (QuoGalleryCategory category);

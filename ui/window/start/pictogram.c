@@ -2,6 +2,8 @@
 
 #include "window/start/pictogram.h"
 
+#include "contract/meaning.h"
+#include "protocol/protocol.h"
 #include "scenario/starter.h"
 #include "widget/common/label-direction.h"
 
@@ -51,88 +53,63 @@ typedef struct
   const char *text; /* unless it is a label, a symbol that needs no translation */
 } Shape;
 
-enum
-{
-  SPECTRUM,
-  COMMIT,
-  RAFT,
-  CLOCKS,
-  GOSSIP,
-  CONFLICTS,
-  CAUSAL,
-  PRACTICE,
-  N_PICTOGRAMS
-};
-
-/* The tags and protocols that each pictogram illustrates. */
-static const char *const topics[N_PICTOGRAMS][6] = {
-  [SPECTRUM] = { "linearizability", "primary-backup", "chain-replication", "best-effort" },
-  [COMMIT] = { "two-phase-commit", "three-phase-commit", "paxos-commit", "saga" },
-  [RAFT] = { "raft", "paxos", "multi-paxos", "bully" },
-  [CLOCKS] = { "vector-clocks", "chandy-lamport" },
-  [GOSSIP] = { "gossip", "swim" },
-  [CONFLICTS] = { "replicated-register" },
-  [CAUSAL] = { "causal-broadcast", "causal-store" },
-  [PRACTICE] = { "best practice", "monitoring", "graceful degradation", "quorum-store" },
-};
-
-static const Shape pictograms[N_PICTOGRAMS][SHAPES_MAX] = {
-  [SPECTRUM] = { { DISC, HAZE, 47, 47, 36 },
-                 { DISC, HAZE, 47, 56, 27 },
-                 { DISC, HAZE, 47, 64, 19 },
-                 { DISC, BLUE, 47, 73, 10 } },
-  [COMMIT] = { { LINE, FAINT, 19, 12, 19, 82 },
-               { LINE, FAINT, 75, 12, 75, 82 },
-               { ARROW, BLUE, 19, 18, 74, 30 },
-               { ARROW, GREY, 75, 38, 20, 50 },
-               { ARROW, GREEN, 19, 60, 74, 72 } },
-  [RAFT] = { { LINE, FAINT, 47, 25, 24, 38 },
-             { LINE, FAINT, 47, 25, 70, 38 },
-             { LINE, FAINT, 47, 25, 32, 68 },
-             { LINE, FAINT, 47, 25, 62, 68 },
-             { DISC, ORANGE, 47, 25, 14, 0, "★" },
-             { RING, ORANGE, 17, 42, 8 },
-             { RING, ORANGE, 77, 42, 8 },
-             { RING, ORANGE, 29, 75, 8 },
-             { RING, ORANGE, 65, 75, 8 } },
-  [CLOCKS] = { { BLOCK, ORANGE, 24, 25, 20, 22, "1" },
-               { FRAME, GREY, 47, 25, 20, 22, "0" },
-               { FRAME, GREY, 70, 25, 20, 22, "0" },
-               { ARROW, GREY, 26, 39, 44, 55 },
-               { FRAME, GREY, 24, 69, 20, 22, "1" },
-               { BLOCK, PURPLE, 47, 69, 20, 22, "1" },
-               { FRAME, GREY, 70, 69, 20, 22, "0" } },
-  [GOSSIP] = { { LINE, FAINT, 17, 47, 47, 29 },
-               { LINE, FAINT, 17, 47, 47, 65 },
-               { LINE, FAINT, 47, 29, 77, 20 },
-               { LINE, FAINT, 47, 29, 77, 38 },
-               { LINE, FAINT, 47, 65, 77, 56 },
-               { LINE, FAINT, 47, 65, 77, 74 },
-               { DISC, BLUE, 17, 47, 8 },
-               { DISC, BLUE, 47, 29, 7 },
-               { DISC, BLUE, 47, 65, 7 },
-               { DISC, SKY, 77, 20, 6 },
-               { DISC, SKY, 77, 38, 6 },
-               { DISC, SKY, 77, 56, 6 },
-               { DISC, SKY, 77, 74, 6 } },
-  [CONFLICTS] = { { DISC, ORANGE, 23, 24, 11, 0, "a" },
-                  { DISC, BLUE, 71, 24, 11, 0, "b" },
-                  { ARROW, GREY, 29, 37, 39, 57 },
-                  { ARROW, GREY, 65, 37, 55, 57 },
-                  { FRAME, GREY, 47, 71, 42, 22, "a, b" } },
-  [CAUSAL] = { { BLOCK, BLUE, 33, 27, 44, 25, "m1" },
-               { LINE, GREY, 20, 43, 20, 67 },
-               { ARROW, GREY, 20, 67, 38, 67 },
-               { FRAME, BLUE, 62, 67, 44, 25, "m2" } },
-  [PRACTICE] = { { LINE, FAINT, 13, 16, 13, 77 },
-                 { LINE, FAINT, 13, 77, 84, 77 },
-                 { LINE, ORANGE, 13, 38, 84, 38 },
-                 { LINE, BLUE, 17, 68, 30, 63 },
-                 { LINE, BLUE, 30, 63, 40, 67 },
-                 { LINE, BLUE, 40, 67, 55, 23 },
-                 { LINE, BLUE, 55, 23, 63, 62 },
-                 { LINE, BLUE, 63, 62, 80, 66 },
-                 { DISC, ORANGE, 55, 23, 4 } },
+static const Shape pictograms[QUO_N_TOPIC_ICONS][SHAPES_MAX] = {
+  [QUO_TOPIC_SPECTRUM] = { { DISC, HAZE, 47, 47, 36 },
+                           { DISC, HAZE, 47, 56, 27 },
+                           { DISC, HAZE, 47, 64, 19 },
+                           { DISC, BLUE, 47, 73, 10 } },
+  [QUO_TOPIC_COMMIT] = { { LINE, FAINT, 19, 12, 19, 82 },
+                         { LINE, FAINT, 75, 12, 75, 82 },
+                         { ARROW, BLUE, 19, 18, 74, 30 },
+                         { ARROW, GREY, 75, 38, 20, 50 },
+                         { ARROW, GREEN, 19, 60, 74, 72 } },
+  [QUO_TOPIC_LEADER] = { { LINE, FAINT, 47, 25, 24, 38 },
+                         { LINE, FAINT, 47, 25, 70, 38 },
+                         { LINE, FAINT, 47, 25, 32, 68 },
+                         { LINE, FAINT, 47, 25, 62, 68 },
+                         { DISC, ORANGE, 47, 25, 14, 0, "★" },
+                         { RING, ORANGE, 17, 42, 8 },
+                         { RING, ORANGE, 77, 42, 8 },
+                         { RING, ORANGE, 29, 75, 8 },
+                         { RING, ORANGE, 65, 75, 8 } },
+  [QUO_TOPIC_CLOCKS] = { { BLOCK, ORANGE, 24, 25, 20, 22, "1" },
+                         { FRAME, GREY, 47, 25, 20, 22, "0" },
+                         { FRAME, GREY, 70, 25, 20, 22, "0" },
+                         { ARROW, GREY, 26, 39, 44, 55 },
+                         { FRAME, GREY, 24, 69, 20, 22, "1" },
+                         { BLOCK, PURPLE, 47, 69, 20, 22, "1" },
+                         { FRAME, GREY, 70, 69, 20, 22, "0" } },
+  [QUO_TOPIC_GOSSIP] = { { LINE, FAINT, 17, 47, 47, 29 },
+                         { LINE, FAINT, 17, 47, 47, 65 },
+                         { LINE, FAINT, 47, 29, 77, 20 },
+                         { LINE, FAINT, 47, 29, 77, 38 },
+                         { LINE, FAINT, 47, 65, 77, 56 },
+                         { LINE, FAINT, 47, 65, 77, 74 },
+                         { DISC, BLUE, 17, 47, 8 },
+                         { DISC, BLUE, 47, 29, 7 },
+                         { DISC, BLUE, 47, 65, 7 },
+                         { DISC, SKY, 77, 20, 6 },
+                         { DISC, SKY, 77, 38, 6 },
+                         { DISC, SKY, 77, 56, 6 },
+                         { DISC, SKY, 77, 74, 6 } },
+  [QUO_TOPIC_CONFLICTS] = { { DISC, ORANGE, 23, 24, 11, 0, "a" },
+                            { DISC, BLUE, 71, 24, 11, 0, "b" },
+                            { ARROW, GREY, 29, 37, 39, 57 },
+                            { ARROW, GREY, 65, 37, 55, 57 },
+                            { FRAME, GREY, 47, 71, 42, 22, "a, b" } },
+  [QUO_TOPIC_CAUSAL] = { { BLOCK, BLUE, 33, 27, 44, 25, "m1" },
+                         { LINE, GREY, 20, 43, 20, 67 },
+                         { ARROW, GREY, 20, 67, 38, 67 },
+                         { FRAME, BLUE, 62, 67, 44, 25, "m2" } },
+  [QUO_TOPIC_PRACTICE] = { { LINE, FAINT, 13, 16, 13, 77 },
+                           { LINE, FAINT, 13, 77, 84, 77 },
+                           { LINE, ORANGE, 13, 38, 84, 38 },
+                           { LINE, BLUE, 17, 68, 30, 63 },
+                           { LINE, BLUE, 30, 63, 40, 67 },
+                           { LINE, BLUE, 40, 67, 55, 23 },
+                           { LINE, BLUE, 55, 23, 63, 62 },
+                           { LINE, BLUE, 63, 62, 80, 66 },
+                           { DISC, ORANGE, 55, 23, 4 } },
 };
 
 /* In the order of quo_starter_get(). */
@@ -388,6 +365,20 @@ make_area (const Shape *shapes, int height)
   return area;
 }
 
+static QuoTopicIcon
+find_icon (const char *word)
+{
+  static const char *const practices[]
+    = { "best practice", "monitoring", "graceful degradation", NULL };
+  const QuoProtocol *protocol = quo_protocol_find (word);
+
+  if (protocol != NULL)
+    return quo_semantics_of (&protocol->declaration)->icon;
+  if (g_str_equal (word, "linearizability"))
+    return QUO_TOPIC_SPECTRUM;
+  return g_strv_contains (practices, word) ? QUO_TOPIC_PRACTICE : QUO_TOPIC_NONE;
+}
+
 /**
  * quo_pictogram_new:
  * @words: (element-type utf8): the tags and the protocol of each lesson of a chapter
@@ -397,14 +388,12 @@ make_area (const Shape *shapes, int height)
 GtkWidget *
 quo_pictogram_new (GPtrArray *words)
 {
-  guint votes[N_PICTOGRAMS] = { 0 }, best = 0;
+  guint votes[QUO_N_TOPIC_ICONS] = { 0 }, best = QUO_TOPIC_SPECTRUM;
 
-  for (guint i = 0; i < N_PICTOGRAMS; i++)
-    {
-      for (guint k = 0; k < words->len; k++)
-        votes[i] += g_strv_contains (topics[i], words->pdata[k]) ? 1 : 0;
-      best = votes[i] > votes[best] ? i : best;
-    }
+  for (guint i = 0; i < words->len; i++)
+    votes[find_icon (words->pdata[i])]++;
+  for (guint i = QUO_TOPIC_SPECTRUM; i < QUO_N_TOPIC_ICONS; i++)
+    best = votes[i] > votes[best] ? i : best;
   return make_area (pictograms[best], SIZE);
 }
 

@@ -23,7 +23,7 @@ typedef enum
   QUO_EXPLAINS_NO_LEADER,  /* all since the last leader was lost */
 } QuoExplains;
 
-typedef struct
+typedef struct _QuoMechanismSpec
 {
   QuoExplains explains;
   guint rule;
@@ -32,23 +32,5 @@ typedef struct
   guint unless;      /* a rule that voids it, if the node applies it before the wait ends; or 0 */
   const char *loser; /* a template that must give the lost value in quotation marks, or NULL */
 } QuoMechanismSpec;
-
-typedef struct
-{
-  const QuoAlgorithm *algorithm;
-  const QuoMechanismSpec *specs; /* the preferred one first */
-} QuoMechanisms;
-
-extern const QuoMechanisms quo_best_effort_mechanisms;
-extern const QuoMechanisms quo_causal_broadcast_mechanisms;
-extern const QuoMechanisms quo_causal_store_mechanisms;
-extern const QuoMechanisms quo_gossip_mechanisms;
-extern const QuoMechanisms quo_primary_backup_mechanisms;
-extern const QuoMechanisms quo_quorum_store_mechanisms;
-extern const QuoMechanisms quo_raft_mechanisms;
-extern const QuoMechanisms quo_replicated_register_mechanisms;
-extern const QuoMechanisms quo_two_phase_commit_mechanisms;
-
-const QuoMechanismSpec *quo_algorithm_mechanisms (const QuoAlgorithm *algorithm);
 
 G_END_DECLS
