@@ -60,7 +60,7 @@ typedef struct
   GArray *checks;   /* QuoFinding */
   GArray *observed; /* QuoFinding: the checks, and what the protocol did */
   QuoSurveyTotals totals;
-  GArray *vacancies;            /* QuoVacancy */
+  GArray *vacancies;            /* QuoLeaderlessPeriod */
   GPtrArray *probes;            /* QuoVerdict */
   QuoWorkloadVerdict *workload; /* if it decides an imported run, or NULL */
 
@@ -218,7 +218,7 @@ shared_new (QuoRun *run)
   g_rec_mutex_init (&self->lock);
 
   self->checks = quo_findings_new ();
-  self->vacancies = g_array_new (FALSE, FALSE, sizeof (QuoVacancy));
+  self->vacancies = g_array_new (FALSE, FALSE, sizeof (QuoLeaderlessPeriod));
   self->answers = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_answer_free);
   self->probes = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_verdict_free);
   quo_findings_add_checks (self->checks, run);

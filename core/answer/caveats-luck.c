@@ -258,7 +258,7 @@ find_disruption (LuckSearch *self)
   const GArray *vacancies = quo_run_vacancies (self->run);
   QuoTime longest_wait = quo_run_answer (self->run)->service.longest_wait;
 
-  quo_each (const QuoVacancy, vacancy, vacancies)
+  quo_each (const QuoLeaderlessPeriod, vacancy, vacancies)
     {
       guint32 step = quo_trace_step (self->trace, vacancy->lost);
       QuoTime length

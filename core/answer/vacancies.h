@@ -11,9 +11,9 @@ typedef struct
 {
   guint32 lost, regained; /* events */
   guint successor;
-} QuoVacancy;
+} QuoLeaderlessPeriod;
 
-/* Of QuoVacancy, in order: those between two leaders. It is valid until the run is extended. */
+/* Of QuoLeaderlessPeriod, in order: those between two leaders. It is valid until the run is extended. */
 const GArray *quo_run_vacancies (QuoRun *run);
 
 G_END_DECLS

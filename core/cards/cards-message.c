@@ -76,7 +76,7 @@ find_word (QuoCards *self, const Message *message)
 }
 
 static void
-read_vector (QuoCards *self, const Message *message, QuoCells *cells)
+read_vector (QuoCards *self, const Message *message, QuoCardVector *cells)
 {
   if (message->spec->row_use != QUO_USE_STAMP || self->fields.vector < 0)
     return;
@@ -110,7 +110,7 @@ read_shares (QuoCards *self,
              const Message *message,
              const char *key,
              QuoItems *items,
-             QuoCells *cells)
+             QuoCardVector *cells)
 {
   QuoCardRow row;
 
@@ -130,7 +130,7 @@ read_data (QuoCards *self,
            const Message *message,
            const char *key,
            QuoItems *items,
-           QuoCells *cells)
+           QuoCardVector *cells)
 {
   QuoCardRow row;
 
@@ -191,7 +191,7 @@ read_entries (QuoCards *self, const Message *message, QuoItems *items)
   items->n_omitted = message->send.n_rows - MIN (message->send.n_rows, QUO_ITEMS_MAX);
   for (guint i = items->n_omitted; message_row (message, i + 1, &row); i++)
     {
-      QuoItem entry = quo_cards_entry (self, &row, (first != NULL ? *first : *before + 1) + i);
+      QuoCardItem entry = quo_cards_entry (self, &row, (first != NULL ? *first : *before + 1) + i);
 
       entry.is_tentative = commit != NULL && entry.index > *commit;
       quo_items_add (items, &entry);
@@ -218,7 +218,7 @@ read_transaction (QuoCards *self, const char *text, QuoCargo *cargo)
   for (guint i = 0; parts != NULL && i < parts->len; i++)
     {
       const QuoPart *part = parts->pdata[i];
-      QuoItem item = quo_cards_item (self, part->key, part->value != NULL ? part->value : "");
+      QuoCardItem item = quo_cards_item (self, part->key, part->value != NULL ? part->value : "");
 
       if (part->base != NULL)
         item.text = quo_cards_keep_printf (self, "%s%+" G_GINT64_FORMAT, part->base, part->amount);
@@ -259,7 +259,7 @@ read_fields (QuoCards *self, const Message *message, QuoCargo *cargo)
       if (value == NULL)
         break;
 
-      QuoItem item = quo_cards_item (self, key, *value != '\0' ? value : QUO_PARTS_NOTHING);
+      QuoCardItem item = quo_cards_item (self, key, *value != '\0' ? value : QUO_PARTS_NOTHING);
 
       quo_items_add (&cargo->items, &item);
     }
@@ -273,8 +273,8 @@ static void
 read_request (QuoCards *self, const QuoEvent *send, QuoCargo *cargo)
 {
   gint64 op = send->values[0];
-  QuoItem item = quo_cards_item (self, quo_trace_name (self->trace, send->values[2]),
-                                 quo_trace_name (self->trace, send->values[3]));
+  QuoCardItem item = quo_cards_item (self, quo_trace_name (self->trace, send->values[2]),
+                                     quo_trace_name (self->trace, send->values[3]));
   gboolean is_step = self->syntax.type == QUO_RESULT_COUNTER && g_ascii_isdigit (*item.value)
                      && (op == QUO_OP_ADD || op == QUO_OP_REMOVE);
 
@@ -307,8 +307,8 @@ read_reply (QuoCards *self, const QuoEvent *send, QuoCargo *cargo)
       return;
     }
 
-  QuoItem item = quo_cards_item (self, quo_trace_name (self->trace, reply.key),
-                                 quo_trace_name (self->trace, reply.value));
+  QuoCardItem item = quo_cards_item (self, quo_trace_name (self->trace, reply.key),
+                                     quo_trace_name (self->trace, reply.value));
 
   quo_cards_add_result (self, &item, &cargo->items);
   if (cargo->items.n == 0)
@@ -349,7 +349,7 @@ quo_cards_cargo (QuoCards *self, guint32 send, QuoCargo *ret_cargo)
   read_fields (self, &message, ret_cargo);
   for (guint i = 0; i < ret_cargo->items.n && message_is (&message, self->spec->proposals); i++)
     {
-      QuoItem *item = &ret_cargo->items.at[i];
+      QuoCardItem *item = &ret_cargo->items.at[i];
 
       item->is_tentative = TRUE;
       if (i == 0)
@@ -408,11 +408,11 @@ quo_cards_read_arrival (QuoCards *self, guint32 delivery, const char *key, QuoIt
   g_auto (Message) message;
 
   message_init (&message, self, quo_trace_cause (self->trace, delivery));
-  read_data (self, &message, key, items, &(QuoCells){ 0 });
+  read_data (self, &message, key, items, &(QuoCardVector){ 0 });
 }
 
 static gboolean
-has_item (const QuoItems *items, const QuoItem *item)
+has_item (const QuoItems *items, const QuoCardItem *item)
 {
   for (guint i = 0; i < items->n; i++)
     if (items->at[i].value == item->value && items->at[i].stamp == item->stamp
@@ -422,7 +422,7 @@ has_item (const QuoItems *items, const QuoItem *item)
 }
 
 static gboolean
-has_same_cells (const QuoCells *a, const QuoCells *b)
+has_same_cells (const QuoCardVector *a, const QuoCardVector *b)
 {
   return memcmp (a->at, b->at, sizeof a->at) == 0;
 }
@@ -454,7 +454,8 @@ compare (QuoCards *self, QuoMerge *merge)
 static gboolean
 settle_tie (QuoCards *self, QuoMerge *merge)
 {
-  QuoItem *items[] = { merge->arrived.values.at, merge->stored.values.at, merge->result.values.at };
+  QuoCardItem *items[]
+    = { merge->arrived.values.at, merge->stored.values.at, merge->result.values.at };
 
   if (items[0]->stamp == NULL || items[0]->stamp != items[1]->stamp)
     return FALSE;

@@ -139,7 +139,8 @@ add_reading (QuoCards *self, QuoReplay *replay, guint node, int reading, QuoDatu
       if (quo_card_row_match (&row, self->trace, self->spec->readings[reading].items,
                               g_string_truncate (text, 0))
           != NULL)
-        quo_items_add (&datum->values, (QuoItem[]){ quo_cards_item (self, datum->key, text->str) });
+        quo_items_add (&datum->values,
+                       (QuoCardItem[]){ quo_cards_item (self, datum->key, text->str) });
     }
 }
 
@@ -189,7 +190,7 @@ read_dots (QuoCards *self,
         continue;
 
       /* Equal siblings have one dot each, whereas an element of a set may have several. */
-      QuoItem *item = NULL;
+      QuoCardItem *item = NULL;
 
       for (guint k = 0; k < datum->values.n && (item == NULL || item->dots != NULL); k++)
         if (g_str_equal (datum->values.at[k].value, quo_trace_name (self->trace, *value)))
@@ -290,11 +291,11 @@ quo_cards_read_key (QuoCards *self, guint node, const char *key, QuoDatum *ret_d
 }
 
 void
-quo_cards_read_vector (QuoCards *self, QuoReplay *replay, guint node, QuoCells *ret_cells)
+quo_cards_read_vector (QuoCards *self, QuoReplay *replay, guint node, QuoCardVector *ret_cells)
 {
   const QuoTable *table = find_table (replay, node, self->fields.vector);
 
-  *ret_cells = (QuoCells){ .n = self->fields.vector >= 0 ? self->n_nodes : 0 };
+  *ret_cells = (QuoCardVector){ .n = self->fields.vector >= 0 ? self->n_nodes : 0 };
   for (guint i = 0; table != NULL && i < ret_cells->n; i++)
     {
       const gint64 *count = quo_table_get (table, i);
@@ -410,7 +411,7 @@ read_log (QuoCards *self, guint node, QuoItems *log)
     {
       read_row (self, table, self->fields.log, i, &row);
 
-      QuoItem entry = quo_cards_entry (self, &row, row.values[row.n - 1]);
+      QuoCardItem entry = quo_cards_entry (self, &row, row.values[row.n - 1]);
 
       entry.is_tentative = entry.index > commit;
       quo_items_add (log, &entry);

@@ -110,18 +110,19 @@ const char *quo_cards_keep (QuoCards *self, const char *text);
 const char *quo_cards_keep_printf (QuoCards *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
 const char *quo_cards_row_key (QuoCards *self, const QuoCardRow *row);
 const char *quo_cards_row_stamp (QuoCards *self, const QuoCardRow *row);
-QuoItem quo_cards_item (QuoCards *self, const char *key, const char *value);
-void quo_items_add (QuoItems *self, const QuoItem *item);
-void quo_cards_add_result (QuoCards *self, const QuoItem *item, QuoItems *items);
+QuoCardItem quo_cards_item (QuoCards *self, const char *key, const char *value);
+void quo_items_add (QuoItems *self, const QuoCardItem *item);
+void quo_cards_add_result (QuoCards *self, const QuoCardItem *item, QuoItems *items);
 void quo_cards_add_values (QuoCards *self,
                            const QuoCardRow *row,
                            const char *key,
                            gboolean is_joined,
                            QuoItems *items);
 gboolean
-quo_cards_add_share (QuoCards *self, const QuoCardRow *row, const char *key, QuoCells *cells);
-void quo_cards_add_total (QuoCards *self, const char *key, const QuoCells *cells, QuoItems *items);
-QuoItem quo_cards_entry (QuoCards *self, const QuoCardRow *row, gint64 index);
+quo_cards_add_share (QuoCards *self, const QuoCardRow *row, const char *key, QuoCardVector *cells);
+void
+quo_cards_add_total (QuoCards *self, const char *key, const QuoCardVector *cells, QuoItems *items);
+QuoCardItem quo_cards_entry (QuoCards *self, const QuoCardRow *row, gint64 index);
 
 /* cards-node.c */
 void quo_cards_read_datum (QuoCards *self,
@@ -129,7 +130,8 @@ void quo_cards_read_datum (QuoCards *self,
                            guint node,
                            const char *key,
                            QuoDatum *ret_datum);
-void quo_cards_read_vector (QuoCards *self, QuoReplay *replay, guint node, QuoCells *ret_cells);
+void
+quo_cards_read_vector (QuoCards *self, QuoReplay *replay, guint node, QuoCardVector *ret_cells);
 gboolean quo_cards_look_up (QuoCards *self,
                             QuoReplay *replay,
                             guint node,
@@ -147,6 +149,6 @@ void quo_cards_read_arrival (QuoCards *self, guint32 delivery, const char *key, 
 
 /* values.c */
 guint32 quo_cards_settle (QuoCards *self, guint32 n_events);
-QuoItem quo_cards_waiting_item (QuoCards *self, int field, gint64 key, const gint64 *columns);
+QuoCardItem quo_cards_waiting_item (QuoCards *self, int field, gint64 key, const gint64 *columns);
 
 G_END_DECLS

@@ -113,19 +113,19 @@ find_origin (QuoCards *self, const QuoCardRow *row)
   return QUO_NO_NODE;
 }
 
-QuoItem
+QuoCardItem
 quo_cards_item (QuoCards *self, const char *key, const char *value)
 {
   g_autofree char *text = quo_shorten_text (value, QUO_SHOWN_VALUE);
 
-  return (QuoItem){ .key = quo_cards_keep (self, key),
-                    .value = quo_cards_keep (self, value),
-                    .text = quo_cards_keep (self, text),
-                    .origin = QUO_NO_NODE };
+  return (QuoCardItem){ .key = quo_cards_keep (self, key),
+                        .value = quo_cards_keep (self, value),
+                        .text = quo_cards_keep (self, text),
+                        .origin = QUO_NO_NODE };
 }
 
 void
-quo_items_add (QuoItems *self, const QuoItem *item)
+quo_items_add (QuoItems *self, const QuoCardItem *item)
 {
   if (self->n < QUO_ITEMS_MAX)
     self->at[self->n++] = *item;
@@ -135,7 +135,7 @@ quo_items_add (QuoItems *self, const QuoItem *item)
 
 /* Adds the siblings or elements of a value that is written like the result of a read. */
 void
-quo_cards_add_result (QuoCards *self, const QuoItem *item, QuoItems *items)
+quo_cards_add_result (QuoCards *self, const QuoCardItem *item, QuoItems *items)
 {
   g_auto (GStrv) parts = NULL;
 
@@ -149,7 +149,8 @@ quo_cards_add_result (QuoCards *self, const QuoItem *item, QuoItems *items)
     quo_items_add (items, item);
   for (guint i = 0; parts != NULL && parts[i] != NULL; i++)
     {
-      QuoItem part = items->n < QUO_ITEMS_MAX ? quo_cards_item (self, item->key, parts[i]) : *item;
+      QuoCardItem part
+        = items->n < QUO_ITEMS_MAX ? quo_cards_item (self, item->key, parts[i]) : *item;
 
       part.origin = item->origin;
       part.stamp = item->stamp;
@@ -160,7 +161,7 @@ quo_cards_add_result (QuoCards *self, const QuoItem *item, QuoItems *items)
 
 /* @version is NULL, or a context followed by the siblings in order: "{A:2} A:1=milk A:2=tea". */
 static void
-add_siblings (QuoCards *self, const QuoItem *item, const char *version, QuoItems *items)
+add_siblings (QuoCards *self, const QuoCardItem *item, const char *version, QuoItems *items)
 {
   guint first = items->n;
 
@@ -191,7 +192,7 @@ add_listed_values (QuoCards *self,
   for (guint i = 0; each_key[i] != NULL; i++)
     if (key == NULL || g_str_equal (key, each_key[i]))
       {
-        QuoItem item = quo_cards_item (self, each_key[i], each_value[i]);
+        QuoCardItem item = quo_cards_item (self, each_key[i], each_value[i]);
 
         quo_items_add (items, &item);
       }
@@ -224,7 +225,7 @@ quo_cards_add_values (QuoCards *self,
       return;
     }
 
-  QuoItem item = quo_cards_item (self, own_key, value);
+  QuoCardItem item = quo_cards_item (self, own_key, value);
   const gint64 *time = quo_cards_column (row, NULL, QUO_TYPE_DURATION);
 
   item.origin = find_origin (self, row);
@@ -238,7 +239,7 @@ quo_cards_add_values (QuoCards *self,
 
 /* Adds a replica's share of the counter @key to its cell. Returns FALSE on overflow. */
 gboolean
-quo_cards_add_share (QuoCards *self, const QuoCardRow *row, const char *key, QuoCells *cells)
+quo_cards_add_share (QuoCards *self, const QuoCardRow *row, const char *key, QuoCardVector *cells)
 {
   const gint64 *replica = quo_cards_column (row, "replica", QUO_TYPE_NODE);
   const gint64 *up = quo_cards_column (row, "up", QUO_TYPE_INT);
@@ -253,7 +254,7 @@ quo_cards_add_share (QuoCards *self, const QuoCardRow *row, const char *key, Quo
 }
 
 void
-quo_cards_add_total (QuoCards *self, const char *key, const QuoCells *cells, QuoItems *items)
+quo_cards_add_total (QuoCards *self, const char *key, const QuoCardVector *cells, QuoItems *items)
 {
   gint64 total = 0;
 
@@ -261,7 +262,7 @@ quo_cards_add_total (QuoCards *self, const char *key, const QuoCells *cells, Quo
     if (__builtin_add_overflow (total, cells->at[i], &total))
       return;
 
-  QuoItem item
+  QuoCardItem item
     = quo_cards_item (self, key, quo_cards_keep_printf (self, "%" G_GINT64_FORMAT, total));
 
   quo_items_add (items, &item);
@@ -292,7 +293,7 @@ read_entry_value (QuoCards *self, const QuoCardRow *row)
 }
 
 /* A command that is a plain write, "x = 1", has a key and a value. */
-static QuoItem
+static QuoCardItem
 read_command (QuoCards *self, const char *command)
 {
   g_auto (GStrv) words = g_strsplit (command, " ", 4);
@@ -309,7 +310,7 @@ read_command (QuoCards *self, const char *command)
   return quo_cards_item (self, "", "");
 }
 
-QuoItem
+QuoCardItem
 quo_cards_entry (QuoCards *self, const QuoCardRow *row, gint64 index)
 {
   const gint64 *command = quo_cards_column (row, "command", QUO_TYPE_NAME);
@@ -319,9 +320,9 @@ quo_cards_entry (QuoCards *self, const QuoCardRow *row, gint64 index)
     = self->fields.epoch >= 0
         ? quo_cards_column (row, self->declaration->fields[self->fields.epoch].id, QUO_TYPE_INT)
         : NULL;
-  QuoItem item = command != NULL ? read_command (self, quo_trace_name (self->trace, *command))
-                                 : quo_cards_item (self, quo_cards_row_key (self, row),
-                                                   read_entry_value (self, row));
+  QuoCardItem item = command != NULL ? read_command (self, quo_trace_name (self->trace, *command))
+                                     : quo_cards_item (self, quo_cards_row_key (self, row),
+                                                       read_entry_value (self, row));
   GString *text = g_string_truncate (self->scratch, 0);
 
   if (command != NULL || record != NULL)

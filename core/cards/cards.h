@@ -34,13 +34,13 @@ typedef struct
   gboolean is_tentative;   /* pending, or an entry not known to be committed (if local: on disk) */
   gboolean is_bookkeeping; /* an entry that only frees resources */
   gboolean is_loser;       /* in a merge: it is not in the result */
-} QuoItem;
+} QuoCardItem;
 
 typedef struct
 {
   guint n;
   guint n_omitted; /* did not fit, or are in a snapshot; in a log, these precede the others */
-  QuoItem at[QUO_ITEMS_MAX];
+  QuoCardItem at[QUO_ITEMS_MAX];
 } QuoItems;
 
 /* A vector clock, or a counter's share per node. */
@@ -48,15 +48,15 @@ typedef struct
 {
   guint n; /* the number of nodes; 0: there are no cells */
   gint64 at[QUO_ITEMS_MAX];
-} QuoCells;
+} QuoCardVector;
 
 /* What a node holds, or a message carries, for one key. */
 typedef struct
 {
   const char *key;
-  QuoItems values; /* none, one, or several siblings or elements; a counter's total */
-  QuoCells cells;  /* a counter's shares */
-  QuoItem pending; /* the value that a commit would store; its text is NULL if there is none */
+  QuoItems values;     /* none, one, or several siblings or elements; a counter's total */
+  QuoCardVector cells; /* a counter's shares */
+  QuoCardItem pending; /* the value that a commit would store; its text is NULL if there is none */
   gboolean is_locked;
 } QuoDatum;
 
@@ -90,7 +90,7 @@ typedef struct
   QuoItems log;          /* the latest entries */
   QuoItems held;         /* QUO_CARD_PENDING: received, but not yet delivered or applied */
   QuoVotes tally;
-  QuoCells cells;       /* the node's vector clock; see also QuoDatum.cells */
+  QuoCardVector cells;  /* the node's vector clock; see also QuoDatum.cells */
   QuoTime clock;        /* the reading of its physical clock */
   QuoTime clock_offset; /* positive if that is ahead of true time */
   QuoTime lag;          /* as the node reports it; negative if unknown */
@@ -105,7 +105,7 @@ typedef struct
   gboolean is_log;  /* @items are log entries */
   QuoItems items;   /* if there are none and no cells, draw @word */
   guint n_changing; /* the first items, whose keys the delivery changes; 0 if not known */
-  QuoCells cells;
+  QuoCardVector cells;
 } QuoCargo;
 
 /* Arriving data combined with stored data. */

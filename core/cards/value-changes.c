@@ -99,7 +99,7 @@ touch_row (Scan *self, int field, gint64 key, const gint64 *columns, gboolean is
 
   if (field == cards->fields.log || field == cards->fields.held)
     {
-      QuoItem item = quo_cards_waiting_item (cards, field, key, columns);
+      QuoCardItem item = quo_cards_waiting_item (cards, field, key, columns);
       Touch *touched = touch (self, item.key);
 
       if (touched != NULL && is_truncated)
@@ -249,9 +249,9 @@ are_same (const QuoItems *a, const QuoItems *b)
 }
 
 static void
-add_loser (QuoValueChange *change, QuoItem item, QuoValueEffect effect)
+add_loser (QuoValueChange *change, QuoCardItem item, QuoValueEffect effect)
 {
-  const QuoItem *winner = change->now.values.at;
+  const QuoCardItem *winner = change->now.values.at;
 
   if (has_value (&change->now, item.value))
     return;
@@ -264,7 +264,7 @@ add_loser (QuoValueChange *change, QuoItem item, QuoValueEffect effect)
 /* Whether the node that stored @winner first had never had another writer's @loser. Otherwise it is
  * a plain overwrite, as always where logs or locks order the writes, or where siblings are kept. */
 static gboolean
-is_conflict (Scan *self, const QuoItem *loser, const QuoItem *winner)
+is_conflict (Scan *self, const QuoCardItem *loser, const QuoCardItem *winner)
 {
   QuoCards *cards = self->cards;
   gint64 lost = version (self, loser->key, loser->value);

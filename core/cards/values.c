@@ -36,7 +36,7 @@ quo_cards_settle (QuoCards *self, guint32 n_events)
 }
 
 /* Returns the write in a row of the log or of the held updates. Its key is "" if there is none. */
-QuoItem
+QuoCardItem
 quo_cards_waiting_item (QuoCards *self, int field, gint64 key, const gint64 *columns)
 {
   QuoItems items = { 0 };
@@ -79,7 +79,7 @@ find_pending (QuoCards *self, const QuoTable *table, int field, gint64 after, Qu
       if (index <= after)
         return;
 
-      QuoItem item = quo_cards_waiting_item (self, field, index, columns);
+      QuoCardItem item = quo_cards_waiting_item (self, field, index, columns);
 
       if (item.key != datum->key || *item.value == '\0')
         continue;
@@ -91,7 +91,7 @@ find_pending (QuoCards *self, const QuoTable *table, int field, gint64 after, Qu
 
 /* A store without timestamps may order the versions of a key by a counter. */
 static void
-read_version (QuoCards *self, QuoReplay *replay, guint node, QuoItem *item)
+read_version (QuoCards *self, QuoReplay *replay, guint node, QuoCardItem *item)
 {
   int store = self->fields.values[0];
   QuoCardRow row;
@@ -139,7 +139,7 @@ quo_cards_stored (QuoCards *self,
 }
 
 int
-quo_cards_writer (QuoCards *self, const QuoItem *item)
+quo_cards_writer (QuoCards *self, const QuoCardItem *item)
 {
   int client = quo_run_writer (self->run, item->key, item->value);
 

@@ -9,7 +9,7 @@
  *
  * In a QuoDatum, @values are the committed value, siblings or elements. @pending is the latest value
  * that the node has but does not serve yet: an intent, a log entry that is not applied, or an
- * update that is held back. Each QuoItem has its whole @value, and its @stamp or @dots if any. A
+ * update that is held back. Each QuoCardItem has its whole @value, and its @stamp or @dots if any. A
  * node that is down stores what can be read from its disk.
  */
 
@@ -70,6 +70,6 @@ gboolean quo_cards_has_sets (QuoCards *self);
 gboolean quo_cards_has_records (QuoCards *self, const char *key);
 
 /* The participant that wrote @item. QUO_NO_NODE if it is initial, computed, or has several. */
-int quo_cards_writer (QuoCards *self, const QuoItem *item);
+int quo_cards_writer (QuoCards *self, const QuoCardItem *item);
 
 G_END_DECLS

@@ -19,7 +19,7 @@ contains (const QuoItems *items, const char *value)
 
 /* A later log entry for the key does not end the wait, unless it is committed. */
 static gboolean
-ends_wait (const QuoValueChange *change, const QuoItem *pending, gboolean is_superseded)
+ends_wait (const QuoValueChange *change, const QuoCardItem *pending, gboolean is_superseded)
 {
   if (change->now.pending.text == NULL || contains (&change->losers, pending->value))
     return TRUE;

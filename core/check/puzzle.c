@@ -270,12 +270,12 @@ quo_puzzle_precedes (QuoPuzzle *self, guint32 a, guint32 b)
 
 /* The order of the invocations, which both models allow. In an exercise without real time, it goes
  * column by column. */
-QuoOrder
+QuoOperationOrder
 quo_puzzle_first_order (QuoPuzzle *self)
 {
   g_autofree QuoOperations *in_columns = quo_classroom_arrange_in_columns (self->history);
   const guint32 *calls = in_columns != NULL ? in_columns->call : self->o->call;
-  QuoOrder order = { 0 };
+  QuoOperationOrder order = { 0 };
 
   for (guint32 i = 0; i < self->o->n; i++)
     {
@@ -292,8 +292,8 @@ quo_puzzle_first_order (QuoPuzzle *self)
 }
 
 /* Returns @order with @operation at the front, after only what must precede it. */
-static QuoOrder
-pull_forward (QuoPuzzle *self, QuoOrder order, guint32 operation)
+static QuoOperationOrder
+pull_forward (QuoPuzzle *self, QuoOperationOrder order, guint32 operation)
 {
   guint n_pulled = 0;
 
@@ -309,7 +309,7 @@ pull_forward (QuoPuzzle *self, QuoOrder order, guint32 operation)
 
 /* Changes @order to a wrong one, if pulling @n_pulls operations forward can do that. */
 static gboolean
-spoil (QuoPuzzle *self, QuoOrder *order, guint n_pulls)
+spoil (QuoPuzzle *self, QuoOperationOrder *order, guint n_pulls)
 {
   QuoJudgement judgement;
 
@@ -317,7 +317,7 @@ spoil (QuoPuzzle *self, QuoOrder *order, guint n_pulls)
     return !quo_puzzle_judge (self, order, &judgement);
   for (guint at = 0; at < order->n; at++)
     {
-      QuoOrder other = pull_forward (self, *order, order->operations[at]);
+      QuoOperationOrder other = pull_forward (self, *order, order->operations[at]);
 
       if (spoil (self, &other, n_pulls - 1))
         {
@@ -330,10 +330,10 @@ spoil (QuoPuzzle *self, QuoOrder *order, guint n_pulls)
 
 /* The first order, unless that solves an exercise. It is then a similar one that the model allows
  * but that is wrong, if there is one. */
-QuoOrder
+QuoOperationOrder
 quo_puzzle_opening_order (QuoPuzzle *self)
 {
-  QuoOrder order = quo_puzzle_first_order (self);
+  QuoOperationOrder order = quo_puzzle_first_order (self);
 
   for (guint n = 0; n <= N_PULLS_MAX && quo_history_is_classroom (self->history); n++)
     if (spoil (self, &order, n))
@@ -342,7 +342,7 @@ quo_puzzle_opening_order (QuoPuzzle *self)
 }
 
 static gboolean
-is_allowed (QuoPuzzle *self, const QuoOrder *order)
+is_allowed (QuoPuzzle *self, const QuoOperationOrder *order)
 {
   for (guint at = 0; at < order->n; at++)
     {
@@ -368,7 +368,7 @@ is_allowed (QuoPuzzle *self, const QuoOrder *order)
  * Returns: whether the model allows @order, and @order explains every result
  */
 gboolean
-quo_puzzle_judge (QuoPuzzle *self, const QuoOrder *order, QuoJudgement *ret_judgement)
+quo_puzzle_judge (QuoPuzzle *self, const QuoOperationOrder *order, QuoJudgement *ret_judgement)
 {
   const QuoOperations *o = self->o;
   guint32 states[QUO_PUZZLE_KEYS_MAX] = { 0 };
@@ -418,7 +418,7 @@ quo_puzzle_judge (QuoPuzzle *self, const QuoOrder *order, QuoJudgement *ret_judg
  * Returns: that operation; %QUO_NO_OPERATION if @order is the witness, or if there is none
  */
 guint32
-quo_puzzle_advance (QuoPuzzle *self, QuoOrder *order)
+quo_puzzle_advance (QuoPuzzle *self, QuoOperationOrder *order)
 {
   gboolean is_needed[QUO_PUZZLE_OPERATIONS_MAX] = { 0 };
   const QuoVerdict *verdict = self->verdict;
@@ -455,7 +455,7 @@ quo_puzzle_advance (QuoPuzzle *self, QuoOrder *order)
 
 /* Returns the position of @operation, or the length of the order if it has none. */
 guint
-quo_order_find (const QuoOrder *self, guint32 operation)
+quo_order_find (const QuoOperationOrder *self, guint32 operation)
 {
   guint at = 0;
 
@@ -466,7 +466,7 @@ quo_order_find (const QuoOrder *self, guint32 operation)
 
 /* Afterwards @operation is at @position, and the others have kept their order. */
 void
-quo_order_move (QuoOrder *self, guint32 operation, guint position)
+quo_order_move (QuoOperationOrder *self, guint32 operation, guint position)
 {
   guint at = quo_order_find (self, operation);
 

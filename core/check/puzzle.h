@@ -34,7 +34,7 @@ typedef struct
   guint n;
   guint32 operations[QUO_PUZZLE_OPERATIONS_MAX];
   gboolean is_left_out[QUO_PUZZLE_OPERATIONS_MAX]; /* by operation */
-} QuoOrder;
+} QuoOperationOrder;
 
 /* What an operation does at its place in an order. */
 typedef struct
@@ -61,13 +61,14 @@ void quo_puzzle_free (QuoPuzzle *self);
 const QuoVerdict *quo_puzzle_verdict (QuoPuzzle *self);
 QuoPlacing quo_puzzle_placing (QuoPuzzle *self, guint32 operation);
 gboolean quo_puzzle_precedes (QuoPuzzle *self, guint32 a, guint32 b);
-QuoOrder quo_puzzle_first_order (QuoPuzzle *self);
-QuoOrder quo_puzzle_opening_order (QuoPuzzle *self);
-gboolean quo_puzzle_judge (QuoPuzzle *self, const QuoOrder *order, QuoJudgement *ret_judgement);
-guint32 quo_puzzle_advance (QuoPuzzle *self, QuoOrder *order);
+QuoOperationOrder quo_puzzle_first_order (QuoPuzzle *self);
+QuoOperationOrder quo_puzzle_opening_order (QuoPuzzle *self);
+gboolean
+quo_puzzle_judge (QuoPuzzle *self, const QuoOperationOrder *order, QuoJudgement *ret_judgement);
+guint32 quo_puzzle_advance (QuoPuzzle *self, QuoOperationOrder *order);
 
-guint quo_order_find (const QuoOrder *self, guint32 operation);
-void quo_order_move (QuoOrder *self, guint32 operation, guint position);
+guint quo_order_find (const QuoOperationOrder *self, guint32 operation);
+void quo_order_move (QuoOperationOrder *self, guint32 operation, guint position);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoPuzzle, quo_puzzle_free)
 

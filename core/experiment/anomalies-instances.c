@@ -18,7 +18,7 @@ typedef struct
 {
   QuoHistory *history;
   const QuoOperations *o;
-  GArray *all;  /* QuoExperimentAccess */
+  GArray *all;  /* QuoRecordedAccess */
   guint *first; /* the index of each operation's first access, followed by the number of accesses */
   guint32 *done; /* the rank by which each operation took effect, or QUO_RANK_NEVER */
 } Search;
@@ -26,20 +26,20 @@ typedef struct
 /* An anti-dependency. */
 typedef struct
 {
-  const QuoExperimentAccess *read;
-  const QuoExperimentAccess *write;
+  const QuoRecordedAccess *read;
+  const QuoRecordedAccess *write;
 } Miss;
 
-static const QuoExperimentAccess *
+static const QuoRecordedAccess *
 first_access (const Search *self, guint32 operation)
 {
-  return &g_array_index (self->all, QuoExperimentAccess, self->first[operation]);
+  return &g_array_index (self->all, QuoRecordedAccess, self->first[operation]);
 }
 
-static const QuoExperimentAccess *
+static const QuoRecordedAccess *
 find_access (const Search *self, guint32 operation, QuoValue key, gboolean is_write)
 {
-  for (const QuoExperimentAccess *access = first_access (self, operation);
+  for (const QuoRecordedAccess *access = first_access (self, operation);
        access < first_access (self, operation + 1); access++)
     if (access->is_write == is_write && access->key == key)
       return access;
@@ -48,24 +48,24 @@ find_access (const Search *self, guint32 operation, QuoValue key, gboolean is_wr
 }
 
 /* Returns the first write of the transaction of @read to the same key, or NULL. */
-static const QuoExperimentAccess *
-find_update (const Search *self, const QuoExperimentAccess *read)
+static const QuoRecordedAccess *
+find_update (const Search *self, const QuoRecordedAccess *read)
 {
   return find_access (self, read->operation, read->key, TRUE);
 }
 
 static void
-find_sources (const Search *self, QuoExperimentAccess *read)
+find_sources (const Search *self, QuoRecordedAccess *read)
 {
   const QuoOperations *o = self->o;
-  const QuoExperimentAccess *own = find_update (self, read);
+  const QuoRecordedAccess *own = find_update (self, read);
 
   if (o->outcome[read->operation] != QUO_OUTCOME_OK || (own != NULL && own < read))
     return;
   read->n_sources = read->value == quo_history_initial (self->history, read->key);
   read->source = QUO_NO_OPERATION;
   read->source_end = -1;
-  quo_each (const QuoExperimentAccess, write, self->all)
+  quo_each (const QuoRecordedAccess, write, self->all)
     if (write->is_write && write->key == read->key && write->value == read->value
         && write->operation != read->operation && write->operation != read->source
         && o->outcome[write->operation] != QUO_OUTCOME_REFUSED
@@ -78,13 +78,13 @@ find_sources (const Search *self, QuoExperimentAccess *read)
 }
 
 static gboolean
-reads_from (const QuoExperimentAccess *read, guint32 source)
+reads_from (const QuoRecordedAccess *read, guint32 source)
 {
   return read->n_sources == 1 && read->source == source;
 }
 
 static gboolean
-has_one_writer (const QuoExperimentAccess *read)
+has_one_writer (const QuoRecordedAccess *read)
 {
   return read->n_sources == 1 && read->source != QUO_NO_OPERATION;
 }
@@ -96,21 +96,21 @@ search_init (Search *self, QuoHistory *history)
 
   *self = (Search){ history, o, quo_experiment_list_accesses (history), g_new0 (guint, o->n + 1),
                     g_new0 (guint32, o->n) };
-  quo_each (const QuoExperimentAccess, access, self->all)
+  quo_each (const QuoRecordedAccess, access, self->all)
     self->first[access->operation + 1]++;
   for (guint32 i = 0; i < o->n; i++)
     {
       self->first[i + 1] += self->first[i];
       self->done[i] = o->outcome[i] == QUO_OUTCOME_OK ? o->end[i] : QUO_RANK_NEVER;
     }
-  quo_each (QuoExperimentAccess, read, self->all)
+  quo_each (QuoRecordedAccess, read, self->all)
     if (!read->is_write)
       find_sources (self, read);
   /* A write took effect before any read of its value ended. */
-  quo_each (const QuoExperimentAccess, read, self->all)
+  quo_each (const QuoRecordedAccess, read, self->all)
     if (has_one_writer (read))
       self->done[read->source] = MIN (self->done[read->source], o->end[read->operation]);
-  quo_each (QuoExperimentAccess, read, self->all)
+  quo_each (QuoRecordedAccess, read, self->all)
     if (has_one_writer (read))
       read->source_end = self->done[read->source];
 }
@@ -128,7 +128,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Search, search_clear)
 /* Whether @write took effect and is a later version than the one that @read returned. A
  * version is later if its operation began after the source took effect, or read from the source. */
 static gboolean
-misses (const Search *self, const QuoExperimentAccess *read, const QuoExperimentAccess *write)
+misses (const Search *self, const QuoRecordedAccess *read, const QuoRecordedAccess *write)
 {
   guint32 writer = write->operation;
 
@@ -137,7 +137,7 @@ misses (const Search *self, const QuoExperimentAccess *read, const QuoExperiment
     return FALSE;
   if (read->source_end < self->o->call[writer])
     return TRUE;
-  for (const QuoExperimentAccess *other = first_access (self, writer);
+  for (const QuoRecordedAccess *other = first_access (self, writer);
        read->n_sources == 1 && other < first_access (self, writer + 1); other++)
     if (reads_from (other, read->source))
       return TRUE;
@@ -166,7 +166,7 @@ describe_key (const Search *self, QuoValue key)
 }
 
 static char *
-describe_client (const Search *self, const QuoExperimentAccess *access)
+describe_client (const Search *self, const QuoRecordedAccess *access)
 {
   return quo_history_process_text (self->history, self->o->process[access->operation]);
 }
@@ -195,7 +195,7 @@ describe_miss (const Search *self, Miss miss, QuoExperimentAnomaly anomaly)
 }
 
 static gboolean
-is_involved (const QuoVerdict *verdict, const QuoExperimentAccess *access)
+is_involved (const QuoVerdict *verdict, const QuoRecordedAccess *access)
 {
   for (guint32 i = 0; i < verdict->n_operations; i++)
     if (verdict->operations[i] == access->operation)
@@ -212,8 +212,8 @@ find_stale_read (const Search *self, const QuoVerdict *verdict)
   Miss best = { 0 };
   int best_score = 0;
 
-  quo_each (const QuoExperimentAccess, read, self->all)
-    quo_each (const QuoExperimentAccess, write, self->all)
+  quo_each (const QuoRecordedAccess, read, self->all)
+    quo_each (const QuoRecordedAccess, write, self->all)
       if (self->o->end[write->operation] < self->o->call[read->operation]
           && misses (self, read, write))
         {
@@ -239,16 +239,16 @@ find_stale_read (const Search *self, const QuoVerdict *verdict)
 }
 
 typedef gboolean (*Relation) (const Search *self,
-                              const QuoExperimentAccess *own,
-                              const QuoExperimentAccess *write);
+                              const QuoRecordedAccess *own,
+                              const QuoRecordedAccess *write);
 
 /* Whether @own replaced @write, according to real time or to a read that began after @write. */
 static gboolean
-replaces (const Search *self, const QuoExperimentAccess *own, const QuoExperimentAccess *write)
+replaces (const Search *self, const QuoRecordedAccess *own, const QuoRecordedAccess *write)
 {
   if (self->done[write->operation] < self->o->call[own->operation])
     return TRUE;
-  quo_each (const QuoExperimentAccess, read, self->all)
+  quo_each (const QuoRecordedAccess, read, self->all)
     if (read->key == own->key && reads_from (read, own->operation)
         && self->o->end[write->operation] < self->o->call[read->operation])
       return TRUE;
@@ -259,12 +259,12 @@ replaces (const Search *self, const QuoExperimentAccess *own, const QuoExperimen
 /* Whether the transaction of @write in turn missed that of @own on a key that both update. The
  * later of the two then loses an update. */
 static gboolean
-is_mutual (const Search *self, const QuoExperimentAccess *own, const QuoExperimentAccess *write)
+is_mutual (const Search *self, const QuoRecordedAccess *own, const QuoRecordedAccess *write)
 {
-  for (const QuoExperimentAccess *read = first_access (self, write->operation);
+  for (const QuoRecordedAccess *read = first_access (self, write->operation);
        read < first_access (self, write->operation + 1); read++)
     {
-      const QuoExperimentAccess *missed = find_access (self, own->operation, read->key, TRUE);
+      const QuoRecordedAccess *missed = find_access (self, own->operation, read->key, TRUE);
 
       if (missed != NULL && find_update (self, read) != NULL && misses (self, read, missed))
         return TRUE;
@@ -276,12 +276,12 @@ is_mutual (const Search *self, const QuoExperimentAccess *own, const QuoExperime
 static char *
 find_lost_update (const Search *self, Relation relation)
 {
-  quo_each (const QuoExperimentAccess, read, self->all)
+  quo_each (const QuoRecordedAccess, read, self->all)
     {
-      const QuoExperimentAccess *own = find_update (self, read);
+      const QuoRecordedAccess *own = find_update (self, read);
 
       if (own != NULL)
-        quo_each (const QuoExperimentAccess, write, self->all)
+        quo_each (const QuoRecordedAccess, write, self->all)
           if (self->o->call[write->operation] < self->done[own->operation]
               && misses (self, read, write) && relation (self, own, write))
             return describe_miss (self, (Miss){ read, write }, QUO_EXPERIMENT_LOST_UPDATE);
@@ -296,9 +296,9 @@ static gboolean
 find_cycle (const Search *self, guint32 operation, int *depths, GArray *path)
 {
   depths[operation] = (int) path->len + 1;
-  for (const QuoExperimentAccess *read = first_access (self, operation);
+  for (const QuoRecordedAccess *read = first_access (self, operation);
        read < first_access (self, operation + 1); read++)
-    quo_each (const QuoExperimentAccess, write, self->all)
+    quo_each (const QuoRecordedAccess, write, self->all)
       if (depths[write->operation] >= 0 && misses (self, read, write)
           && (find_update (self, read) == NULL
               || find_access (self, write->operation, read->key, FALSE) == NULL))
@@ -370,7 +370,7 @@ quo_experiment_find_ambiguity (QuoHistory *history)
   g_auto (Search) search = { 0 };
 
   search_init (&search, history);
-  quo_each (const QuoExperimentAccess, read, search.all)
+  quo_each (const QuoRecordedAccess, read, search.all)
     if (read->n_sources > 1)
       {
         g_autofree char *value = describe_value (&search, read->value);

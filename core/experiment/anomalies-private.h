@@ -26,7 +26,7 @@ typedef struct
   guint64 written;  /* earlier */
   guint64 observed; /* read earlier, with a value */
   guint64 read_later;
-} QuoExperimentAccess;
+} QuoRecordedAccess;
 
 GArray *quo_experiment_list_accesses (QuoHistory *history);
 char *quo_experiment_find_anomaly (QuoHistory *history,

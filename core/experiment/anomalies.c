@@ -12,18 +12,18 @@ static void
 add_access (GArray *all, guint32 operation, guint8 kind, QuoValue key, QuoValue in, QuoValue out)
 {
   gboolean is_write = kind != QUO_OPERATION_READ;
-  QuoExperimentAccess access = { operation, is_write, key, is_write ? in : out };
+  QuoRecordedAccess access = { operation, is_write, key, is_write ? in : out };
 
   g_array_append_val (all, access);
 }
 
-/* Returns QuoExperimentAccess items in the order of the operations. */
+/* Returns QuoRecordedAccess items in the order of the operations. */
 GArray *
 quo_experiment_list_accesses (QuoHistory *history)
 {
   const QuoOperations *o = quo_history_operations (history);
   const QuoParts *p = quo_history_parts (history);
-  GArray *all = g_array_new (FALSE, FALSE, sizeof (QuoExperimentAccess));
+  GArray *all = g_array_new (FALSE, FALSE, sizeof (QuoRecordedAccess));
 
   for (guint32 i = 0; i < o->n; i++)
     if (o->kind[i] != QUO_OPERATION_TRANSACTION)
@@ -36,15 +36,15 @@ quo_experiment_list_accesses (QuoHistory *history)
 }
 
 static gboolean
-is_acknowledged_write (const QuoOperations *o, const QuoExperimentAccess *access)
+is_acknowledged_write (const QuoOperations *o, const QuoRecordedAccess *access)
 {
   return access->is_write && o->outcome[access->operation] == QUO_OUTCOME_OK;
 }
 
 static gboolean
 is_later_read (const QuoOperations *o,
-               const QuoExperimentAccess *read,
-               const QuoExperimentAccess *write)
+               const QuoRecordedAccess *read,
+               const QuoRecordedAccess *write)
 {
   return !read->is_write && read->key == write->key && o->outcome[read->operation] == QUO_OUTCOME_OK
          && o->end[write->operation] < o->call[read->operation];
@@ -70,7 +70,7 @@ find_last_fault (QuoTrace *trace)
 static gboolean
 is_read_since (const QuoOperations *o, GArray *all, QuoValue key, QuoTime time)
 {
-  quo_each (const QuoExperimentAccess, read, all)
+  quo_each (const QuoRecordedAccess, read, all)
     if (!read->is_write && read->key == key && o->outcome[read->operation] == QUO_OUTCOME_OK
         && o->called_at[read->operation] >= time)
       return TRUE;
@@ -86,7 +86,7 @@ quo_experiment_reads_after_faults (QuoRun *run)
   g_autoptr (GArray) all = quo_experiment_list_accesses (quo_run_history (run));
   QuoTime fault = find_last_fault (quo_run_trace (run));
 
-  quo_each (const QuoExperimentAccess, write, all)
+  quo_each (const QuoRecordedAccess, write, all)
     if (is_acknowledged_write (o, write) && !is_read_since (o, all, write->key, fault))
       return FALSE;
 
@@ -98,11 +98,11 @@ quo_experiment_reads_after_faults (QuoRun *run)
 static gboolean
 reads_after_writes (const QuoOperations *o, GArray *all, guint n_writes, QuoTime age)
 {
-  quo_each (const QuoExperimentAccess, read, all)
+  quo_each (const QuoRecordedAccess, read, all)
     {
       guint n = 0;
 
-      quo_each (const QuoExperimentAccess, write, all)
+      quo_each (const QuoRecordedAccess, write, all)
         n += is_acknowledged_write (o, write) && is_later_read (o, read, write)
              && o->called_at[read->operation] - o->returned_at[write->operation] >= age;
       if (n > n_writes)
@@ -118,16 +118,16 @@ relate_sessions (const QuoOperations *o, GArray *all)
 {
   guint n_keys = 0;
 
-  quo_each (QuoExperimentAccess, access, all)
+  quo_each (QuoRecordedAccess, access, all)
     {
-      quo_each (const QuoExperimentAccess, other, all)
+      quo_each (const QuoRecordedAccess, other, all)
         if (other->key == access->key)
           access->bit |= other->bit;
       if (access->bit == 0)
         access->bit = G_GUINT64_CONSTANT (1) << (n_keys++ % 64);
     }
-  quo_each (QuoExperimentAccess, access, all)
-    quo_each (const QuoExperimentAccess, other, all)
+  quo_each (QuoRecordedAccess, access, all)
+    quo_each (const QuoRecordedAccess, other, all)
       {
         if (o->process[other->operation] != o->process[access->operation]
             || o->outcome[other->operation] != QUO_OUTCOME_OK)
@@ -143,13 +143,13 @@ relate_sessions (const QuoOperations *o, GArray *all)
 
 /* Returns the keys on which @model constrains a client's reads after that client's @access. */
 static guint64
-find_constrained (GArray *all, const QuoExperimentAccess *access, QuoModel model)
+find_constrained (GArray *all, const QuoRecordedAccess *access, QuoModel model)
 {
   guint64 keys = 0;
 
   if (access->is_write)
     return quo_model_implies (model, QUO_MODEL_READ_YOUR_WRITES) ? access->bit : 0;
-  quo_each (const QuoExperimentAccess, write, all)
+  quo_each (const QuoRecordedAccess, write, all)
     if (write->is_write && write->key == access->key && write->value == access->value)
       keys |= (quo_model_implies (model, QUO_MODEL_MONOTONIC_READS) ? write->bit : 0)
               | (quo_model_implies (model, QUO_MODEL_MONOTONIC_WRITES) ? write->written : 0)
@@ -163,7 +163,7 @@ static gboolean
 tests_session (const QuoOperations *o, GArray *all, QuoModel model)
 {
   relate_sessions (o, all);
-  quo_each (const QuoExperimentAccess, access, all)
+  quo_each (const QuoRecordedAccess, access, all)
     if (o->outcome[access->operation] == QUO_OUTCOME_OK
         && (access->read_later & find_constrained (all, access, model)) != 0)
       return TRUE;
@@ -202,9 +202,9 @@ has_conflict (const QuoOperations *o, GArray *all, guint32 operation)
   if (o->kind[operation] != QUO_OPERATION_TRANSACTION)
     return FALSE;
 
-  quo_each (const QuoExperimentAccess, own, all)
+  quo_each (const QuoRecordedAccess, own, all)
     if (own->operation == operation)
-      quo_each (const QuoExperimentAccess, other, all)
+      quo_each (const QuoRecordedAccess, other, all)
         if (other->key == own->key && is_acknowledged_write (o, other)
             && overlap (o, operation, other->operation))
           return TRUE;
@@ -242,12 +242,9 @@ has_decided_conflict (QuoHistory *history)
 
 /* Whether a concurrent operation with a known outcome reads or writes the key of @own. */
 static gboolean
-is_contended (const QuoOperations *o,
-              GArray *all,
-              const QuoExperimentAccess *own,
-              gboolean is_write)
+is_contended (const QuoOperations *o, GArray *all, const QuoRecordedAccess *own, gboolean is_write)
 {
-  quo_each (const QuoExperimentAccess, other, all)
+  quo_each (const QuoRecordedAccess, other, all)
     if (other->key == own->key && other->is_write == is_write
         && o->outcome[other->operation] != QUO_OUTCOME_UNKNOWN
         && overlap (o, own->operation, other->operation))
@@ -261,9 +258,9 @@ is_contended (const QuoOperations *o,
 static gboolean
 tests_transactions (const QuoOperations *o, GArray *all, QuoExperimentAnomaly anomaly)
 {
-  quo_each (const QuoExperimentAccess, read, all)
+  quo_each (const QuoRecordedAccess, read, all)
     if (!read->is_write && is_contended (o, all, read, TRUE))
-      quo_each (const QuoExperimentAccess, write, all)
+      quo_each (const QuoRecordedAccess, write, all)
         if (write->is_write && write->operation == read->operation
             && (anomaly == QUO_EXPERIMENT_LOST_UPDATE
                   ? write->key == read->key

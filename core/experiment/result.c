@@ -106,13 +106,13 @@ has_linearizable_keys (QuoRun *run)
   QuoCheckOptions options;
 
   quo_run_check_options (run, &options);
-  quo_each (const QuoExperimentAccess, first, accesses)
+  quo_each (const QuoRecordedAccess, first, accesses)
     if (g_hash_table_add (checked, GUINT_TO_POINTER (first->key)))
       {
         g_autoptr (GArray) operations = g_array_new (FALSE, FALSE, sizeof (guint32));
         guint32 last = QUO_NO_OPERATION;
 
-        quo_each (const QuoExperimentAccess, access, accesses)
+        quo_each (const QuoRecordedAccess, access, accesses)
           if (access->key == first->key && access->operation != last)
             {
               last = access->operation;

@@ -282,7 +282,7 @@ deposes_leader (QuoRun *run, guint node, QuoTime from, QuoTime to)
 {
   QuoTrace *trace = quo_run_trace (run);
 
-  quo_each (const QuoVacancy, vacancy, quo_run_vacancies (run))
+  quo_each (const QuoLeaderlessPeriod, vacancy, quo_run_vacancies (run))
     {
       guint32 step = quo_trace_step (trace, vacancy->lost);
       QuoTime time = quo_trace_time (trace, step);

@@ -6,7 +6,7 @@
 #include "contract/machines.h"
 #include "contract/meaning.h"
 #include "monitor/monitor-private.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/flights.h"
 
 /**
@@ -98,9 +98,9 @@ quo_monitor_final_copies (QuoMonitor *self, gint64 key)
 /* Maps each name in a message in flight to an event: the oldest such send, or 0 unless all are
  * routine. A routine message only repeats the state of its sender. */
 static void
-list_moving (QuoMonitor *self, const QuoOutlook *outlook, QuoMap *moving)
+list_moving (QuoMonitor *self, const QuoPendingEvents *pending_events, QuoMap *moving)
 {
-  quo_each (const guint32, send, outlook->sends)
+  quo_each (const guint32, send, pending_events->sends)
     {
       g_autoptr (GArray) names = quo_trace_message_names (self->trace, *send);
       QuoEvent event;
@@ -190,16 +190,16 @@ quo_monitor_final_keys (QuoMonitor *self, QuoTime threshold)
 {
   GArray *keys = g_array_new (FALSE, FALSE, sizeof (QuoFinalKey));
   g_auto (QuoMap) moving = { 0 };
-  g_auto (QuoOutlook) outlook;
+  g_auto (QuoPendingEvents) pending_events;
 
-  quo_outlook_init (&outlook, self->sim);
-  list_moving (self, &outlook, &moving);
+  quo_pending_events_init (&pending_events, self->sim);
+  list_moving (self, &pending_events, &moving);
   quo_each_pointer (const QuoStoredKey, key, self->contents.keys)
     {
       QuoFinalKey final = { .key = key->name, .state = QUO_KEY_UNEQUAL };
       const gint64 *sent = quo_map_find (&moving, key->name);
-      gboolean is_quiet = !outlook.has_work && !outlook.has_script && !outlook.has_updates
-                          && !has_hints (self, key);
+      gboolean is_quiet = !pending_events.has_work && !pending_events.has_script
+                          && !pending_events.has_updates && !has_hints (self, key);
 
       if (!choose_copies (self, key, &final))
         continue;
@@ -209,7 +209,7 @@ quo_monitor_final_keys (QuoMonitor *self, QuoTime threshold)
       if (key->copies[final.older.node].shared == key->copies[final.newer.node].shared)
         final.state
           = is_quiet && (sent == NULL || *sent > key->changed) ? QUO_KEY_SETTLED : QUO_KEY_EQUAL;
-      else if (is_quiet && is_still && !outlook.can_repair)
+      else if (is_quiet && is_still && !pending_events.can_repair)
         final.state = QUO_KEY_STUCK;
       final.is_overdue = final.state >= QUO_KEY_UNEQUAL && find_age (self, &final) > threshold;
       final.changed = MAX (quo_trace_time (self->trace, key->changed), key->expired);

@@ -17,7 +17,7 @@
 #include "run/history-values.h"
 #include "run/history.h"
 #include "run/run-private.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 
 typedef struct
 {

@@ -40,7 +40,7 @@ sim_lib = static_library (
   'node/session-floor.c',
   'node/step.c',
   'node/void-note.c',
-  'outlook.c',
+  'pending-events.c',
   'pool.c',
   'queue.c',
   'results/cost.c',

@@ -24,7 +24,7 @@ story_lib = static_library (
   'figure/shape.c',
   'figure/steps.c',
   'figure/story.c',
-  'figure/turns.c',
+  'figure/turning-points.c',
   'moments/claims.c',
   'moments/consequences.c',
   'moments/drafts.c',

@@ -15,7 +15,7 @@ static inline const guint8 *
 outline_send (const QuoTrace *self,
               const QuoOutlineQuery *query,
               const guint8 *next,
-              QuoOutline *outline)
+              QuoEventOutline *outline)
 {
   guint32 to = (guint32) quo_read_varint (&next);
   guint8 what = (guint8) quo_read_varint (&next);
@@ -65,7 +65,7 @@ outline_segment (const QuoTrace *self,
                  const QuoOutlineQuery *query,
                  guint32 first,
                  guint n,
-                 QuoOutline *outline)
+                 QuoEventOutline *outline)
 {
   const QuoSegment segment = *quo_trace_segment (self, first);
   const guint8 *last_end = quo_segment_end (self, &segment, first + n - 1);
@@ -109,7 +109,7 @@ quo_trace_outline (QuoTrace *self,
                    const QuoOutlineQuery *query,
                    guint32 first,
                    guint n,
-                   QuoOutline *ret_outlines)
+                   QuoEventOutline *ret_outlines)
 {
   g_return_if_fail (self != NULL && query != NULL && (guint64) first + n <= self->length);
 

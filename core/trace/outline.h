@@ -25,12 +25,12 @@ typedef struct
   guint8 has_rows;
   guint32 to;
   guint64 signature; /* a hash of the chosen values and the number of rows */
-} QuoOutline;
+} QuoEventOutline;
 
 void quo_trace_outline (QuoTrace *self,
                         const QuoOutlineQuery *query,
                         guint32 first,
                         guint n,
-                        QuoOutline *ret_outlines);
+                        QuoEventOutline *ret_outlines);
 
 G_END_DECLS

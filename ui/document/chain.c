@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-struct _QuoChain
+struct _QuoStarterProgress
 {
   const QuoStarter *starter;
   QuoDocument *document; /* not owned */
@@ -24,10 +24,10 @@ struct _QuoChain
 };
 
 /* @document has the unedited @starter, and outlives the chain. */
-QuoChain *
+QuoStarterProgress *
 quo_chain_new (const QuoStarter *starter, QuoDocument *document)
 {
-  QuoChain *self = g_new0 (QuoChain, 1);
+  QuoStarterProgress *self = g_new0 (QuoStarterProgress, 1);
 
   self->starter = starter;
   self->document = document;
@@ -36,7 +36,7 @@ quo_chain_new (const QuoStarter *starter, QuoDocument *document)
 }
 
 void
-quo_chain_free (QuoChain *self)
+quo_chain_free (QuoStarterProgress *self)
 {
   quo_scenario_unref (self->unedited);
   g_clear_pointer (&self->unedited_run, quo_run_unref);
@@ -180,7 +180,7 @@ is_in_effect (const QuoStarter *starter, guint nth, guint n_done)
 }
 
 static gboolean
-has_value (const QuoChain *self, const QuoSuggestion *suggestion, QuoScenario *scenario)
+has_value (const QuoStarterProgress *self, const QuoSuggestion *suggestion, QuoScenario *scenario)
 {
   g_autoptr (QuoScenario) edited
     = quo_scenario_with_value (self->unedited, suggestion->path, suggestion->value, NULL);
@@ -198,7 +198,7 @@ has_value (const QuoChain *self, const QuoSuggestion *suggestion, QuoScenario *s
 /* Returns the actions that @scenario lacks for the state after @n_done experiments; or -1 if it has
  * others, or other values. Drawing a message may also delay it, so a further delay does not count. */
 static int
-count_missing (const QuoChain *self, QuoScenario *scenario, guint n_done)
+count_missing (const QuoStarterProgress *self, QuoScenario *scenario, guint n_done)
 {
   g_autoptr (GPtrArray) missing = summarize_script (self->unedited);
   g_autoptr (GPtrArray) present = summarize_script (scenario);
@@ -227,7 +227,7 @@ count_missing (const QuoChain *self, QuoScenario *scenario, guint n_done)
 
 /* Returns the JSON at @path, without the values that the experiments change. */
 static char *
-read_setting (const QuoChain *self, QuoScenario *scenario, const char *path)
+read_setting (const QuoStarterProgress *self, QuoScenario *scenario, const char *path)
 {
   g_autoptr (QuoScenario) plain = quo_scenario_ref (scenario);
 
@@ -250,7 +250,7 @@ read_setting (const QuoChain *self, QuoScenario *scenario, const char *path)
 
 /* In another cluster, the experiments might have other outcomes. */
 static gboolean
-has_same_cluster (const QuoChain *self, QuoScenario *scenario)
+has_same_cluster (const QuoStarterProgress *self, QuoScenario *scenario)
 {
   static const char *const paths[] = { "/protocol", "/seed", "/options", "/network", "/clients" };
 
@@ -294,7 +294,7 @@ has_expected_role (const QuoSuggestion *suggestion, QuoRun *run)
 }
 
 static QuoChainPosition
-find_position (QuoChain *self, QuoScenario *scenario)
+find_position (QuoStarterProgress *self, QuoScenario *scenario)
 {
   const QuoSuggestion *suggestions = self->starter->suggestions;
   const QuoSuggestion *pending = &suggestions[self->n_reached];
@@ -324,7 +324,7 @@ find_position (QuoChain *self, QuoScenario *scenario)
 
 /* Returns the position for the run that is shown, or NULL while an edit is made or simulated. */
 const QuoChainPosition *
-quo_chain_position (QuoChain *self)
+quo_chain_position (QuoStarterProgress *self)
 {
   QuoRun *run = quo_document_run (self->document);
 
@@ -395,7 +395,7 @@ apply_suggestion (const QuoSuggestion *suggestion, QuoScenario *scenario, char *
 /* Makes the next experiment as one undo step. One that starts from the unedited starter is also
  * compared with that. */
 void
-quo_chain_perform (QuoChain *self, QuoEditReview *review)
+quo_chain_perform (QuoStarterProgress *self, QuoEditReview *review)
 {
   const QuoChainPosition *position = quo_chain_position (self);
 

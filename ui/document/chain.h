@@ -9,7 +9,7 @@
 
 G_BEGIN_DECLS
 
-typedef struct _QuoChain QuoChain;
+typedef struct _QuoStarterProgress QuoStarterProgress;
 
 typedef struct
 {
@@ -19,10 +19,10 @@ typedef struct
   gboolean is_finished;
 } QuoChainPosition;
 
-QuoChain *quo_chain_new (const QuoStarter *starter, QuoDocument *document);
-void quo_chain_free (QuoChain *self);
-const QuoChainPosition *quo_chain_position (QuoChain *self);
-void quo_chain_perform (QuoChain *self, QuoEditReview *review);
+QuoStarterProgress *quo_chain_new (const QuoStarter *starter, QuoDocument *document);
+void quo_chain_free (QuoStarterProgress *self);
+const QuoChainPosition *quo_chain_position (QuoStarterProgress *self);
+void quo_chain_perform (QuoStarterProgress *self, QuoEditReview *review);
 
 QuoJson *quo_suggestion_read_action (const char *text);
 gboolean quo_suggestion_sets_option (const QuoSuggestion *self);

@@ -317,7 +317,7 @@ describe (const QuoShot *shot)
   if (shot->board == NULL)
     return quo_lesson_beat_describe (shot->beat);
 
-  const QuoOrder *order = quo_board_order (shot->board);
+  const QuoOperationOrder *order = quo_board_order (shot->board);
   GString *out = g_string_new (NULL);
 
   for (guint i = 0; i < order->n; i++)

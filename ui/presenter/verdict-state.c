@@ -34,7 +34,7 @@ struct _QuoVerdictState
   QuoPlayer *player;
   QuoEditReview *review;
   const QuoStarter *starter; /* or NULL */
-  QuoChain *chain;           /* of @starter */
+  QuoStarterProgress *chain; /* of @starter */
   QuoJob *luck_job;          /* has looked for luck in this run, or is looking; or NULL */
   char *luck;                /* or NULL */
 

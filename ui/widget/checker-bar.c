@@ -25,7 +25,7 @@ static void
 update_toggle (QuoChecker *checker, GtkWidget *button)
 {
   QuoBoard *board = quo_checker_board (checker);
-  const QuoOrder *order = board != NULL ? quo_board_order (board) : NULL;
+  const QuoOperationOrder *order = board != NULL ? quo_board_order (board) : NULL;
   gboolean is_offered = FALSE, is_selected = FALSE, is_left_out = FALSE;
 
   for (guint at = 0; order != NULL && at < order->n; at++)

@@ -26,7 +26,7 @@ struct _QuoChecker
   double grip;  /* the board's x at the start of a drag */
   gboolean is_dragging;
   gboolean has_answer; /* the latest sentence holds only for @answered */
-  QuoOrder answered;
+  QuoOperationOrder answered;
 };
 
 static guint changed_signal;
@@ -124,7 +124,7 @@ quo_checker_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 static gboolean
 select_next (QuoChecker *self, guint32 from, int direction)
 {
-  QuoOrder all = quo_puzzle_first_order (quo_board_puzzle (self->board));
+  QuoOperationOrder all = quo_puzzle_first_order (quo_board_puzzle (self->board));
   int at = from != QUO_NO_OPERATION ? (int) quo_order_find (&all, from) + direction
            : direction > 0          ? 0
                                     : (int) all.n - 1;

@@ -6,7 +6,7 @@
 #include "base/each.h"
 #include "run/service.h"
 #include "sim/continuation-clients.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/scan.h"
 
 /* A probe can fail by chance, or because of where its key is stored. Probing ends after this many

@@ -17,7 +17,7 @@
 #include "run/steps.h"
 #include "scenario/automatic-until.h"
 #include "scenario/program.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "sim/results/cost.h"
 #include "sim/sim.h"
 
@@ -156,9 +156,9 @@ review (Watch *self)
 {
   g_autoptr (GArray) all = quo_run_work (self->run, NULL);
   QuoSettledTimes times = quo_run_find_settled_times (self->run, all);
-  g_auto (QuoOutlook) outlook = { NULL };
+  g_auto (QuoPendingEvents) pending_events = { NULL };
 
-  quo_outlook_init (&outlook, self->run->sim);
+  quo_pending_events_init (&pending_events, self->run->sim);
   review_events (self);
   note_progress (self, MAX (times.repaired, times.calm));
   self->is_unfinished = quo_sim_figure (self->run->sim, QUO_FIGURE_OPS_OPEN) > 0;
@@ -168,7 +168,7 @@ review (Watch *self)
         self->is_unfinished = TRUE;
         note_progress (self, work->since);
       }
-  return !outlook.has_script && quo_run_end (self->run) - self->active >= self->patience;
+  return !pending_events.has_script && quo_run_end (self->run) - self->active >= self->patience;
 }
 
 /* Returns when the last message was sent of any kind that is no longer sent, such as a rumor. */

@@ -5,7 +5,7 @@
 #include "answer/observe/control/control-private.h"
 #include "answer/observe/data/data-private.h"
 #include "answer/observe/forecasts.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 
 /* Runs the finders that detect work. */
 void
@@ -40,7 +40,7 @@ quo_survey_find_work (QuoSurvey *self)
 /* Adds what the protocol did in @run, which has a trace. Its main outcome comes first.
  *
  * @recovery: (nullable): decides which unfinished work is harm
- * @vacancies: (nullable): receives each QuoVacancy */
+ * @vacancies: (nullable): receives each QuoLeaderlessPeriod */
 QuoSurveyTotals
 quo_findings_add_survey (GArray *findings,
                          QuoRun *run,

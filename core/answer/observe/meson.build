@@ -13,10 +13,10 @@ observe_sources = files (
   'kinds.c',
   'open-work.c',
   'outage.c',
-  'prospects.c',
   'settled.c',
   'survey.c',
   'suspects.c',
   'waits.c',
+  'work-status.c',
   'work.c',
 )

@@ -4,7 +4,7 @@
 
 #include "answer/observe/control/control-private.h"
 #include "answer/observe/finders.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 
 /* @findings receives what the finders of work report. */
 GArray *

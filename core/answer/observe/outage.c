@@ -3,7 +3,7 @@
 #include "answer/observe/outage.h"
 
 #include "answer/observe/survey.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/consensus.h"
 
 /* Every pair of nodes is examined, so a larger cluster is not judged. */

@@ -47,7 +47,7 @@ typedef struct
   const QuoRecovery *recovery; /* NULL if it is untested or unknown */
   GArray *work;                /* collects QuoWork; NULL if the caller needs only findings */
   GArray *stopped_work;        /* collects the QuoWork of stopped nodes; or NULL */
-  GArray *vacancies;           /* collects QuoVacancy; or NULL */
+  GArray *vacancies;           /* collects QuoLeaderlessPeriod; or NULL */
   GPtrArray *survived;         /* const QuoFaultSpan: coordinators' crashes that blocked nobody */
   GArray *requests;            /* QuoRequest */
   QuoMap later_work;    /* by the hash of its identity: a GPtrArray of the QuoWork of @recovery */

@@ -13,7 +13,7 @@
 #include "run/scripted-delivery.h"
 #include "run/service.h"
 #include "scenario/program.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/fault-spans.h"
 #include "trace/scan.h"
 

@@ -51,7 +51,7 @@ split_operations (GArray *told)
 /* Returns the first step after @border that belongs to @turn, or to the drawn messages that lead to
  * it. What comes before that is the aftermath of the previous turn. */
 static guint32
-find_beginning (const QuoTeller *self, const QuoTurn *turn, guint32 border)
+find_beginning (const QuoStoryBuilder *self, const QuoTurn *turn, guint32 border)
 {
   guint32 first = QUO_NO_EVENT;
 
@@ -59,7 +59,7 @@ find_beginning (const QuoTeller *self, const QuoTurn *turn, guint32 border)
     {
       guint32 event = QUO_EVENT_AT (turn->events, i);
 
-      event = event < border ? quo_teller_completion (self, event) : event;
+      event = event < border ? quo_story_builder_completion (self, event) : event;
       while (event != QUO_NO_EVENT && quo_event_moment (self->trace, event) >= border)
         {
           first = MIN (first, quo_event_moment (self->trace, event));
@@ -76,16 +76,16 @@ find_beginning (const QuoTeller *self, const QuoTurn *turn, guint32 border)
 
 /* Returns how many drawn messages and operations begin or end in a beat. */
 static guint
-count_traffic (const QuoTeller *self, const QuoStoryBeat *beat)
+count_traffic (const QuoStoryBuilder *self, const QuoStoryBeat *beat)
 {
   guint n = 0;
 
   for (guint i = 0; i < self->story->events->len; i++)
     {
       guint32 event = QUO_STORY_EVENT (self->story, i)->event;
-      guint32 last = quo_teller_completion (self, event);
+      guint32 last = quo_story_builder_completion (self, event);
 
-      n += !quo_teller_is (self, event, QUO_KINDS_FAULT)
+      n += !quo_story_builder_is (self, event, QUO_KINDS_FAULT)
            && ((event >= beat->first && event < beat->end)
                || (last >= beat->first && last < beat->end));
     }
@@ -130,7 +130,7 @@ choose_join (const QuoStory *story, GArray *traffic)
 
 /* In a long narration, a joined beat keeps only the caption of its busiest step. */
 static void
-join_beats (const QuoTeller *self)
+join_beats (const QuoStoryBuilder *self)
 {
   QuoStory *story = self->story;
   g_autoptr (GArray) traffic = g_array_new (FALSE, FALSE, sizeof (guint));
@@ -161,7 +161,7 @@ join_beats (const QuoTeller *self)
 
 /* Returns where the beat of @turn ends if that of @next follows. */
 static guint32
-find_border (const QuoTeller *self, const QuoTurn *turn, const QuoTurn *next)
+find_border (const QuoStoryBuilder *self, const QuoTurn *turn, const QuoTurn *next)
 {
   guint32 end = turn->end;
 
@@ -172,7 +172,7 @@ find_border (const QuoTeller *self, const QuoTurn *turn, const QuoTurn *next)
 
 /* What the script begins after the last caption, @step, gets a beat without a heading. */
 static void
-add_epilogue (QuoTeller *self, const QuoTurn *step)
+add_epilogue (QuoStoryBuilder *self, const QuoTurn *step)
 {
   QuoStory *story = self->story;
   QuoStoryBeat *beat = QUO_STORY_BEAT (story, story->beats->len - 1);
@@ -199,7 +199,7 @@ add_epilogue (QuoTeller *self, const QuoTurn *step)
 
 /* The decisive beat has the finding's event, or else the end of the decisive turn. */
 static void
-find_decisive_beat (QuoTeller *self)
+find_decisive_beat (QuoStoryBuilder *self)
 {
   QuoStory *story = self->story;
   guint32 end
@@ -213,7 +213,7 @@ find_decisive_beat (QuoTeller *self)
 
 /* An excerpt can draw most of a step that it has not chosen, because later events depend on it. */
 static gboolean
-is_drawn (const QuoTeller *self, const QuoTurn *turn)
+is_drawn (const QuoStoryBuilder *self, const QuoTurn *turn)
 {
   guint n_drawn = 0;
 
@@ -226,7 +226,7 @@ is_drawn (const QuoTeller *self, const QuoTurn *turn)
 
 /* Returns whether any caption is drawn. */
 static gboolean
-add_captions (QuoTeller *self)
+add_captions (QuoStoryBuilder *self)
 {
   QuoStory *story = self->story;
   const QuoTurn *previous = NULL;
@@ -264,7 +264,7 @@ add_phases (QuoStory *story)
 
 /* Returns the author's step whose caption replaces that of @turn in a short run, or else @turn. */
 static const QuoTurn *
-find_teller (const QuoTeller *self, const QuoTurn *turn)
+find_teller (const QuoStoryBuilder *self, const QuoTurn *turn)
 {
   if (!self->story->is_short || turn->claim.kind == QUO_CLAIM_STEP)
     return turn;
@@ -276,7 +276,7 @@ find_teller (const QuoTeller *self, const QuoTurn *turn)
 }
 
 static GArray *
-list_told (const QuoTeller *self)
+list_told (const QuoStoryBuilder *self)
 {
   GArray *told = g_array_new (FALSE, FALSE, sizeof (QuoTurn));
 
@@ -296,7 +296,7 @@ list_told (const QuoTeller *self)
 }
 
 static void
-add_lesson_steps (QuoTeller *self)
+add_lesson_steps (QuoStoryBuilder *self)
 {
   g_autoptr (GArray) told = list_told (self);
   const QuoTurn *decisive = find_teller (self, QUO_TURN (self, self->decisive));
@@ -311,7 +311,7 @@ add_lesson_steps (QuoTeller *self)
 }
 
 void
-quo_teller_add_beats (QuoTeller *self)
+quo_story_builder_add_beats (QuoStoryBuilder *self)
 {
   QuoStory *story = self->story;
 

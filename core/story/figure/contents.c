@@ -27,7 +27,7 @@
 
 /* Reads the changes of the story's keys in its period, and returns whether at most @n_max exist. */
 static gboolean
-read_changes (QuoTeller *self, guint n_max)
+read_changes (QuoStoryBuilder *self, guint n_max)
 {
   const QuoStory *story = self->story;
 
@@ -42,7 +42,7 @@ read_changes (QuoTeller *self, guint n_max)
 /* Returns the most bands that any one node begins in a period: for a new role, and @with_epochs also
  * for a new epoch. */
 static guint
-count_bands (const QuoTeller *self, guint32 first, guint32 end, gboolean with_epochs)
+count_bands (const QuoStoryBuilder *self, guint32 first, guint32 end, gboolean with_epochs)
 {
   guint most = 0;
 
@@ -64,7 +64,7 @@ count_bands (const QuoTeller *self, guint32 first, guint32 end, gboolean with_ep
 /* Whether the lanes gain only a few roles if the period also covers the events before @end, from
  * @first on. */
 gboolean
-quo_teller_has_room (const QuoTeller *self, guint32 first, guint32 end)
+quo_story_builder_has_room (const QuoStoryBuilder *self, guint32 first, guint32 end)
 {
   const QuoStory *story = self->story;
 
@@ -80,7 +80,7 @@ quo_teller_has_room (const QuoTeller *self, guint32 first, guint32 end)
 
 /* Where the period is busy, the lanes show less: the keys that were added last go first. */
 static void
-limit_lanes (QuoTeller *self, guint n_max, gboolean may_skip)
+limit_lanes (QuoStoryBuilder *self, guint n_max, gboolean may_skip)
 {
   QuoStory *story = self->story;
   guint n = g_strv_length (story->keys);
@@ -97,7 +97,7 @@ limit_lanes (QuoTeller *self, guint n_max, gboolean may_skip)
 
 /* Whether a drawn event or a piece of evidence happens in the step of @change. */
 static gboolean
-is_at_drawn_step (const QuoTeller *self, const QuoValueChange *change)
+is_at_drawn_step (const QuoStoryBuilder *self, const QuoValueChange *change)
 {
   guint32 origin = quo_event_origin (self->trace, change->event);
 
@@ -110,7 +110,7 @@ is_at_drawn_step (const QuoTeller *self, const QuoValueChange *change)
 
 /* Whether @change stores a value that one of @calls writes. */
 static gboolean
-is_written_by (const QuoTeller *self, const QuoValueChange *change, GArray *calls)
+is_written_by (const QuoStoryBuilder *self, const QuoValueChange *change, GArray *calls)
 {
   QuoTraceCall call;
 
@@ -126,7 +126,7 @@ is_written_by (const QuoTeller *self, const QuoValueChange *change, GArray *call
 
 /* Keeps only the changes that belong to the drawn events, among them the operations @calls. */
 static void
-skip_changes (QuoTeller *self, GArray *calls)
+skip_changes (QuoStoryBuilder *self, GArray *calls)
 {
   g_auto (QuoMap) kept = { 0 };
   guint n = 0;
@@ -144,7 +144,7 @@ skip_changes (QuoTeller *self, GArray *calls)
 }
 
 static void
-add_key (QuoTeller *self, const char *key)
+add_key (QuoStoryBuilder *self, const char *key)
 {
   QuoStory *story = self->story;
   guint n = g_strv_length (story->keys);
@@ -160,7 +160,7 @@ add_key (QuoTeller *self, const char *key)
 
 /* Beside roles, a value is worth its room only if somebody reads it, or if the victim locks it. */
 static void
-add_key_of (QuoTeller *self, guint32 event)
+add_key_of (QuoStoryBuilder *self, guint32 event)
 {
   gboolean is_locked
     = event == self->shape.victim && quo_declaration_is_about (self->declaration, QUO_ABOUT_COMMIT);
@@ -175,7 +175,7 @@ add_key_of (QuoTeller *self, guint32 event)
 /* Before events are chosen, the keys are those of the finding, and all that change in a short run.
  * The steps of a narration go before any value. */
 void
-quo_teller_open_lanes (QuoTeller *self)
+quo_story_builder_open_lanes (QuoStoryBuilder *self)
 {
   QuoStory *story = self->story;
 
@@ -196,7 +196,7 @@ quo_teller_open_lanes (QuoTeller *self)
 }
 
 static void
-add_changed_keys (QuoTeller *self)
+add_changed_keys (QuoStoryBuilder *self)
 {
   g_autoptr (GArray) changes
     = quo_cards_changes (self->cards, NULL, self->story->first, self->story->end, VALUES_MAX);
@@ -208,7 +208,7 @@ add_changed_keys (QuoTeller *self)
 /* Adds the keys of the drawn operations, and without roles the others that change in the period.
  * Under a workload, lanes with roles have values only if something is wrong or locked. */
 void
-quo_teller_fill_lanes (QuoTeller *self, gboolean may_skip)
+quo_story_builder_fill_lanes (QuoStoryBuilder *self, gboolean may_skip)
 {
   QuoStory *story = self->story;
   g_autoptr (GArray) drawn = g_array_new (FALSE, FALSE, sizeof (guint32));
@@ -216,11 +216,11 @@ quo_teller_fill_lanes (QuoTeller *self, gboolean may_skip)
   gboolean has_others = FALSE;
 
   for (guint32 i = story->first; i < story->end; i++)
-    if (quo_teller_is (self, i, QUO_KINDS (INVOKE)) && quo_map_contains (&self->picks, i))
+    if (quo_story_builder_is (self, i, QUO_KINDS (INVOKE)) && quo_map_contains (&self->picks, i))
       g_array_append_val (drawn, i);
     else
-      has_others
-        |= quo_teller_is (self, i, QUO_KINDS (INVOKE)) && !quo_teller_is_scripted (self, i);
+      has_others |= quo_story_builder_is (self, i, QUO_KINDS (INVOKE))
+                    && !quo_story_builder_is_scripted (self, i);
   /* A role is that of the latest transaction, which says little about several. */
   if (story->is_narrated && drawn->len > 1
       && quo_declaration_is_about (self->declaration, QUO_ABOUT_COMMIT))
@@ -247,16 +247,16 @@ quo_teller_fill_lanes (QuoTeller *self, gboolean may_skip)
 /* Whether the lane shows what a note says, as a role or a value that begins in the same step. A
  * warning says more, unless a role has its very meaning. */
 gboolean
-quo_teller_lane_shows (const QuoTeller *self, guint32 event)
+quo_story_builder_lane_shows (const QuoStoryBuilder *self, guint32 event)
 {
   guint32 origin = quo_event_origin (self->trace, event);
-  gboolean is_warning = quo_teller_is_warning (self, event);
+  gboolean is_warning = quo_story_builder_is_warning (self, event);
   QuoNote note;
   QuoMeaning meaning = quo_trace_note (self->trace, event, &note);
   gboolean names_role = meaning != QUO_MEANS_NOTHING && note.peer == QUO_NO_NODE
                         && quo_declaration_roles_meaning (self->declaration, meaning) != 0;
 
-  if (self->story->has_roles && quo_teller_changes_role (self, event)
+  if (self->story->has_roles && quo_story_builder_changes_role (self, event)
       && meaning != QUO_MEANS_RECORDED && meaning != QUO_MEANS_REFUTED
       && (note.value | note.message | note.key) == 0 && (!is_warning || names_role))
     return TRUE;

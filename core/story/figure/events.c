@@ -32,18 +32,19 @@ quo_event_is_echo (QuoTrace *trace, guint32 send)
 
 /* Whether @event is an operation, a command or a timeout that the script asks for. */
 gboolean
-quo_teller_is_scripted (const QuoTeller *self, guint32 event)
+quo_story_builder_is_scripted (const QuoStoryBuilder *self, guint32 event)
 {
-  return quo_teller_is (self, event, QUO_KINDS (INVOKE) | QUO_KINDS (COMMAND) | QUO_KINDS (TIMEOUT))
-         && quo_teller_is (self, quo_trace_cause (self->trace, event), QUO_KINDS (ACTION));
+  return quo_story_builder_is (self, event,
+                               QUO_KINDS (INVOKE) | QUO_KINDS (COMMAND) | QUO_KINDS (TIMEOUT))
+         && quo_story_builder_is (self, quo_trace_cause (self->trace, event), QUO_KINDS (ACTION));
 }
 
 gboolean
-quo_teller_is_warning (const QuoTeller *self, guint32 event)
+quo_story_builder_is_warning (const QuoStoryBuilder *self, guint32 event)
 {
   QuoEvent note;
 
-  if (!quo_teller_is (self, event, QUO_KINDS (NOTE)))
+  if (!quo_story_builder_is (self, event, QUO_KINDS (NOTE)))
     return FALSE;
   quo_trace_read (self->trace, event, &note);
   return self->declaration->notes[note.what].tone >= QUO_TONE_WARN;
@@ -65,7 +66,7 @@ quo_story_skips_change (const QuoStory *self, guint32 step)
 
 /* Whether the lane of @event shows another role after that step than before its origin. */
 gboolean
-quo_teller_changes_role (const QuoTeller *self, guint32 event)
+quo_story_builder_changes_role (const QuoStoryBuilder *self, guint32 event)
 {
   guint node = quo_trace_node (self->trace, event);
   guint32 step = quo_event_moment (self->trace, event), end = event + 1;
@@ -82,11 +83,11 @@ quo_teller_changes_role (const QuoTeller *self, guint32 event)
 
 /* Returns the request that the send @reply answers at once, or QUO_NO_EVENT. */
 guint32
-quo_teller_request_of (const QuoTeller *self, guint32 reply)
+quo_story_builder_request_of (const QuoStoryBuilder *self, guint32 reply)
 {
   QuoEvent send;
 
-  if (!quo_teller_is (self, reply, QUO_KINDS (SEND)))
+  if (!quo_story_builder_is (self, reply, QUO_KINDS (SEND)))
     return QUO_NO_EVENT;
   quo_trace_read (self->trace, reply, &send);
 
@@ -100,11 +101,12 @@ quo_teller_request_of (const QuoTeller *self, guint32 reply)
 
 /* Returns the end of a message or an operation if that is in the range, and otherwise @event. */
 guint32
-quo_teller_completion (const QuoTeller *self, guint32 event)
+quo_story_builder_completion (const QuoStoryBuilder *self, guint32 event)
 {
   guint32 peer = quo_trace_peer (self->trace, event);
 
-  return quo_teller_is (self, event, QUO_KINDS (SEND) | QUO_KINDS (INVOKE)) && peer < self->end
+  return quo_story_builder_is (self, event, QUO_KINDS (SEND) | QUO_KINDS (INVOKE))
+             && peer < self->end
            ? peer
            : event;
 }
@@ -112,26 +114,26 @@ quo_teller_completion (const QuoTeller *self, guint32 event)
 /* Whether @event follows from an operation or a command that is not drawn, and no drawn message
  * leads to it. The timeout of a transaction is part of it, unlike that of an election. */
 gboolean
-quo_teller_is_omitted_work (const QuoTeller *self, guint32 event)
+quo_story_builder_is_omitted_work (const QuoStoryBuilder *self, guint32 event)
 {
   guint32 root = quo_relevance_exchange (self->levels, event);
 
   if (quo_declaration_is_about (self->declaration, QUO_ABOUT_COMMIT | QUO_ABOUT_SAGAS)
-      && quo_teller_is (self, root, QUO_KINDS (TIMEOUT))
+      && quo_story_builder_is (self, root, QUO_KINDS (TIMEOUT))
       && quo_trace_cause (self->trace, root) != QUO_NO_EVENT)
     root = quo_relevance_exchange (self->levels, quo_trace_cause (self->trace, root));
-  return quo_teller_is (self, root, QUO_KINDS (INVOKE) | QUO_KINDS (COMMAND))
+  return quo_story_builder_is (self, root, QUO_KINDS (INVOKE) | QUO_KINDS (COMMAND))
          && !quo_map_contains (&self->picks, root)
          && !quo_map_contains (&self->picks, quo_event_trigger (self->trace, event));
 }
 
 /* Whether @event belongs to an initial election that is only counted, or to its announcement. */
 gboolean
-quo_teller_is_initial_election (const QuoTeller *self, guint32 event)
+quo_story_builder_is_initial_election (const QuoStoryBuilder *self, guint32 event)
 {
   guint32 root = quo_relevance_exchange (self->levels, event);
 
-  return root < self->election_end && !quo_teller_is (self, root, QUO_KINDS (INVOKE));
+  return root < self->election_end && !quo_story_builder_is (self, root, QUO_KINDS (INVOKE));
 }
 
 gboolean

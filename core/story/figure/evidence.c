@@ -12,7 +12,7 @@
 #define MEMBERS_MAX  6
 
 static void
-add_evidence (QuoTeller *self, guint32 event)
+add_evidence (QuoStoryBuilder *self, guint32 event)
 {
   if (event >= self->first && event < self->end && !quo_events_contain (self->evidence, event))
     g_array_append_val (self->evidence, event);
@@ -21,7 +21,7 @@ add_evidence (QuoTeller *self, guint32 event)
 /* Returns the most important finding that has an event in the range. A narration tells of outcomes
  * and harm in its own way, so it is held only to a violated model or invariant. */
 static const QuoFinding *
-choose_finding (const QuoTeller *self, const QuoAnswer *answer)
+choose_finding (const QuoStoryBuilder *self, const QuoAnswer *answer)
 {
   for (guint i = 0; i < answer->findings->len; i++)
     {
@@ -39,7 +39,7 @@ choose_finding (const QuoTeller *self, const QuoAnswer *answer)
 
 /* Beside a fault, an excerpt has room only for harm and for the outcome that its caption states. */
 static gboolean
-is_outside_shape (const QuoTeller *self, const QuoFinding *finding)
+is_outside_shape (const QuoStoryBuilder *self, const QuoFinding *finding)
 {
   return !quo_finding_is_bad (finding) && self->shape.fault != QUO_NO_EVENT
          && finding != self->story->answer->subject.outcome;
@@ -48,7 +48,7 @@ is_outside_shape (const QuoTeller *self, const QuoFinding *finding)
 /* Whether the starting state replaces a piece of evidence: what precedes the fault in an outcome,
  * and an earlier write of the value that a wrong read returns. */
 static gboolean
-is_setup (const QuoTeller *self, const QuoFinding *finding, guint32 event)
+is_setup (const QuoStoryBuilder *self, const QuoFinding *finding, guint32 event)
 {
   QuoTraceCall write, read;
 
@@ -69,7 +69,7 @@ is_setup (const QuoTeller *self, const QuoFinding *finding, guint32 event)
 }
 
 static void
-add_finding (QuoTeller *self, const QuoFinding *finding)
+add_finding (QuoStoryBuilder *self, const QuoFinding *finding)
 {
   QuoStory *story = self->story;
   guint32 root = quo_relevance_exchange (self->levels, finding->event);
@@ -82,7 +82,7 @@ add_finding (QuoTeller *self, const QuoFinding *finding)
   if (self->problems != NULL || finding->event >= self->election_end)
     add_evidence (self, finding->event);
   add_evidence (self, finding->cause_event);
-  if (!story->is_narrated && quo_teller_is (self, root, QUO_KINDS (INVOKE)))
+  if (!story->is_narrated && quo_story_builder_is (self, root, QUO_KINDS (INVOKE)))
     add_evidence (self, root);
   for (guint i = 0; self->problems != NULL && i < quo_problems_count (self->problems); i++)
     if (quo_problems_nth (self->problems, i)->event == finding->event)
@@ -95,7 +95,7 @@ add_finding (QuoTeller *self, const QuoFinding *finding)
 
 /* Chooses the finding and its evidence, and with @has_shape the parts of an excerpt. */
 void
-quo_teller_find_evidence (QuoTeller *self, gboolean has_shape)
+quo_story_builder_find_evidence (QuoStoryBuilder *self, gboolean has_shape)
 {
   QuoStory *story = self->story;
   int model = (int) self->request->model - 1;
@@ -115,7 +115,7 @@ quo_teller_find_evidence (QuoTeller *self, gboolean has_shape)
 
 /* A rumour dies because each node stops spreading it, so the replies that make them stop are shown. */
 static void
-add_ends_of_spreading (QuoTeller *self)
+add_ends_of_spreading (QuoStoryBuilder *self)
 {
   guint32 spreading = quo_declaration_roles_meaning (self->declaration, QUO_MEANS_SPREADING);
 
@@ -131,7 +131,7 @@ add_ends_of_spreading (QuoTeller *self)
 
 /* Adds the excerpt's parts, the cause and the deciding step. They do not choose the lanes' keys. */
 void
-quo_teller_complete_evidence (QuoTeller *self)
+quo_story_builder_complete_evidence (QuoStoryBuilder *self)
 {
   const QuoAnswerCause *cause = quo_shape_cause (self->story);
   const QuoFinding *unserved = quo_answer_find (self->story->answer, &quo_kind_service_interrupted);

@@ -14,15 +14,15 @@
 
 /* Widens a period to the events of the group. */
 static void
-cover_group (const QuoTeller *self, guint32 *first, guint32 *end)
+cover_group (const QuoStoryBuilder *self, guint32 *first, guint32 *end)
 {
   gint64 event, level;
 
   for (guint at = 0; !self->is_period_fixed && quo_map_next (&self->group, &at, &event, &level);)
     {
       /* An operation may stay open, unless a turn tells of its end. */
-      guint32 last = quo_teller_is (self, (guint32) event, QUO_KINDS (SEND))
-                       ? quo_teller_completion (self, (guint32) event)
+      guint32 last = quo_story_builder_is (self, (guint32) event, QUO_KINDS (SEND))
+                       ? quo_story_builder_completion (self, (guint32) event)
                        : (guint32) event;
 
       *first = MIN (*first, MAX (quo_event_moment (self->trace, (guint32) event), self->first));
@@ -32,7 +32,7 @@ cover_group (const QuoTeller *self, guint32 *first, guint32 *end)
 
 /* Adds the group to the picks if that makes at most @n_max events, and begins a new group. */
 gboolean
-quo_teller_take (QuoTeller *self, guint n_max)
+quo_story_builder_take (QuoStoryBuilder *self, guint n_max)
 {
   guint n_new = 0;
   gint64 event, level;
@@ -52,22 +52,22 @@ quo_teller_take (QuoTeller *self, guint n_max)
 
 /* Adds one event, unless the request excludes it. */
 void
-quo_group_add (QuoTeller *self, guint32 event, QuoLevel level)
+quo_group_add (QuoStoryBuilder *self, guint32 event, QuoLevel level)
 {
   const guint unmarked = QUO_KINDS (START) | QUO_KINDS (SYNC) | QUO_KINDS (PROGRESS)
                          | QUO_KINDS (FALLBACK) | QUO_KINDS (RETURN);
   guint32 first = self->is_period_fixed ? self->story->first : self->first;
   guint32 end = self->is_period_fixed ? self->story->end : self->end;
 
-  if (event >= end || quo_teller_is (self, event, unmarked)
-      || (quo_teller_is (self, event, QUO_KINDS (TIMEOUT))
+  if (event >= end || quo_story_builder_is (self, event, unmarked)
+      || (quo_story_builder_is (self, event, QUO_KINDS (TIMEOUT))
           && quo_trace_node (self->trace, event) >= self->n_nodes)
       || quo_map_get (&self->picks, event) >= level || quo_map_get (&self->group, event) >= level)
     return;
 
-  guint32 last = quo_teller_is (self, event, QUO_KINDS (INVOKE))
+  guint32 last = quo_story_builder_is (self, event, QUO_KINDS (INVOKE))
                    ? quo_trace_peer (self->trace, event)
-                   : quo_teller_completion (self, event);
+                   : quo_story_builder_completion (self, event);
 
   if (last >= first
       && (self->request->filter == NULL || quo_find_matches_whole (self->request->filter, event)))
@@ -77,7 +77,7 @@ quo_group_add (QuoTeller *self, guint32 event, QuoLevel level)
 /* Whether @flight belongs to a scripted read of a short run, and its node stores the key. If that node
  * redirects the read, the figure must show why its value is not the result. */
 static gboolean
-is_read_at_replica (const QuoTeller *self, const QuoFlight *flight)
+is_read_at_replica (const QuoStoryBuilder *self, const QuoFlight *flight)
 {
   QuoTraceCall call;
 
@@ -90,7 +90,7 @@ is_read_at_replica (const QuoTeller *self, const QuoFlight *flight)
 /* Whether the message @send is a redirect, or a request that gets one, and is only counted. It is drawn
  * if it is lost, is evidence or is asked for, or if its operation fails or is a read at a replica. */
 static gboolean
-is_detour (const QuoTeller *self, guint32 send)
+is_detour (const QuoStoryBuilder *self, guint32 send)
 {
   QuoFlight flight, reply;
   QuoTraceCall call;
@@ -105,22 +105,22 @@ is_detour (const QuoTeller *self, guint32 send)
     return flight.status == QUO_STATUS_REDIRECT;
   for (guint32 i = flight.end; i < self->end && quo_event_moment (self->trace, i) == flight.end;
        i++)
-    if (quo_teller_request_of (self, i) == send && quo_trace_flight (self->index, i, &reply))
+    if (quo_story_builder_request_of (self, i) == send && quo_trace_flight (self->index, i, &reply))
       return reply.status == QUO_STATUS_REDIRECT && reply.fate == QUO_FLIGHT_DELIVERED;
   return FALSE;
 }
 
 /* A request that is redirected is only context, except for a read at a replica. */
 static void
-add_request (QuoTeller *self, guint32 request)
+add_request (QuoStoryBuilder *self, guint32 request)
 {
   guint32 arrival = quo_trace_peer (self->trace, request);
   QuoLevel level = QUO_LEVEL_SUBJECT;
   QuoFlight reply;
 
   for (guint32 i = arrival; i < self->end && quo_event_moment (self->trace, i) == arrival; i++)
-    if (quo_teller_request_of (self, i) == request && quo_trace_flight (self->index, i, &reply)
-        && reply.status != QUO_STATUS_OK)
+    if (quo_story_builder_request_of (self, i) == request
+        && quo_trace_flight (self->index, i, &reply) && reply.status != QUO_STATUS_OK)
       {
         if (reply.status == QUO_STATUS_REDIRECT && !is_read_at_replica (self, &reply))
           level = QUO_LEVEL_CONTEXT;
@@ -130,7 +130,7 @@ add_request (QuoTeller *self, guint32 request)
 }
 
 static void
-add_operation (QuoTeller *self, guint32 event)
+add_operation (QuoStoryBuilder *self, guint32 event)
 {
   QuoTraceCall call;
 
@@ -153,14 +153,14 @@ add_operation (QuoTeller *self, guint32 event)
 
 /* Whether a periodic message is drawn only for its own effect. */
 static gboolean
-is_heartbeat (const QuoTeller *self, guint32 send)
+is_heartbeat (const QuoStoryBuilder *self, guint32 send)
 {
   return quo_relevance_is_periodic (self->levels, send) && !self->is_literal && !self->has_range;
 }
 
 /* A broadcast that is drawn to only some of its receivers would look like a different one. */
 static void
-add_fan_out (QuoTeller *self, const QuoEvent *send)
+add_fan_out (QuoStoryBuilder *self, const QuoEvent *send)
 {
   guint32 step = quo_trace_step (self->trace, send->index);
   QuoEvent copies[FAN_OUT_MAX];
@@ -182,7 +182,7 @@ add_fan_out (QuoTeller *self, const QuoEvent *send)
 /* Adds an event as a subject. An operation comes with its requests and its response, and a message
  * with its operation or its fan-out. */
 void
-quo_group_add_whole (QuoTeller *self, guint32 event)
+quo_group_add_whole (QuoStoryBuilder *self, guint32 event)
 {
   QuoFlight flight;
   QuoEvent send;
@@ -226,18 +226,18 @@ quo_group_add_whole (QuoTeller *self, guint32 event)
 
 /* Returns the step that set the timer whose expiry is @event, or QUO_NO_EVENT. */
 static guint32
-find_wait (const QuoTeller *self, guint32 event)
+find_wait (const QuoStoryBuilder *self, guint32 event)
 {
   guint32 setter = quo_trace_cause (self->trace, event);
 
-  return quo_teller_is (self, event, QUO_KINDS (TIMEOUT)) && setter != QUO_NO_EVENT
+  return quo_story_builder_is (self, event, QUO_KINDS (TIMEOUT)) && setter != QUO_NO_EVENT
            ? quo_event_moment (self->trace, setter)
            : QUO_NO_EVENT;
 }
 
 /* Adds the last message from @peer before @note, and the first that is lost after it. */
 static void
-add_silence (QuoTeller *self, guint32 note, guint peer)
+add_silence (QuoStoryBuilder *self, guint32 note, guint peer)
 {
   guint32 lost = QUO_NO_EVENT;
 
@@ -246,10 +246,10 @@ add_silence (QuoTeller *self, guint32 note, guint peer)
       guint32 send = quo_trace_cause (self->trace, i);
 
       if (quo_trace_node (self->trace, i) != quo_trace_node (self->trace, note)
-          || !quo_teller_is (self, i, QUO_KINDS (DELIVER) | QUO_KINDS (LOSE))
+          || !quo_story_builder_is (self, i, QUO_KINDS (DELIVER) | QUO_KINDS (LOSE))
           || quo_trace_node (self->trace, send) != peer)
         continue;
-      if (quo_teller_is (self, i, QUO_KINDS (DELIVER)))
+      if (quo_story_builder_is (self, i, QUO_KINDS (DELIVER)))
         {
           quo_group_add (self, send, QUO_LEVEL_SUBJECT);
           break;
@@ -272,7 +272,7 @@ has_replies (const QuoDeclaration *declaration)
 /* A warning or a new role after a timeout is explained by the requests that began the wait, including those of other
  * timers that were set then; or else by the silence of the node that it names. */
 static void
-add_wait (QuoTeller *self, guint32 event)
+add_wait (QuoStoryBuilder *self, guint32 event)
 {
   guint32 timeout = quo_event_origin (self->trace, event), start = find_wait (self, timeout);
   gboolean has_request = FALSE;
@@ -284,7 +284,7 @@ add_wait (QuoTeller *self, guint32 event)
     {
       QuoFlight flight;
 
-      if (!quo_teller_is (self, i, QUO_KINDS (SEND))
+      if (!quo_story_builder_is (self, i, QUO_KINDS (SEND))
           || (quo_event_origin (self->trace, i) != start
               && quo_relevance_exchange (self->levels, i) != start
               && find_wait (self, quo_relevance_exchange (self->levels, i)) != start)
@@ -300,7 +300,7 @@ add_wait (QuoTeller *self, guint32 event)
 
 /* Adds the messages that lead to @event; for an operation, those that its response waits for. */
 void
-quo_group_add_causes (QuoTeller *self, guint32 event)
+quo_group_add_causes (QuoStoryBuilder *self, guint32 event)
 {
   g_auto (QuoMap) causes = { 0 };
   gint64 cause, level;
@@ -308,9 +308,9 @@ quo_group_add_causes (QuoTeller *self, guint32 event)
   quo_levels_explain (&(QuoLevels){ self->levels->marks, &causes }, event);
   for (guint at = 0; quo_map_next (&causes, &at, &cause, &level);)
     if (cause < self->end && level == QUO_LEVEL_SUBJECT
-        && quo_teller_is (self, (guint32) cause, QUO_KINDS (SEND)))
+        && quo_story_builder_is (self, (guint32) cause, QUO_KINDS (SEND)))
       quo_group_add_whole (self, (guint32) cause);
-  if (quo_teller_is_warning (self, event) || quo_teller_changes_role (self, event))
+  if (quo_story_builder_is_warning (self, event) || quo_story_builder_changes_role (self, event))
     add_wait (self, event);
 
   guint32 origin = quo_event_origin (self->trace, event);
@@ -325,14 +325,14 @@ quo_group_add_causes (QuoTeller *self, guint32 event)
     }
   /* A decision that no message causes has its timeout. */
   if ((meaning == QUO_MEANS_COMMITTED || meaning == QUO_MEANS_ABORTED)
-      && quo_teller_is (self, origin, QUO_KINDS (TIMEOUT)))
+      && quo_story_builder_is (self, origin, QUO_KINDS (TIMEOUT)))
     quo_group_add (self, origin, QUO_LEVEL_SUBJECT);
 }
 
 /* Adds what the nodes send along with the response to an operation. For one that does not succeed,
  * also adds the first message of each kind that it causes on each link. */
 void
-quo_group_add_work (QuoTeller *self, guint32 invoke)
+quo_group_add_work (QuoStoryBuilder *self, guint32 invoke)
 {
   g_auto (QuoMap) seen = { 0 };
   QuoTraceCall call;
@@ -351,7 +351,7 @@ quo_group_add_work (QuoTeller *self, guint32 invoke)
         = quo_event_origin (self->trace, i) == decision
           || (call.status != QUO_STATUS_OK && quo_relevance_exchange (self->levels, i) == invoke);
 
-      if (!is_own || !quo_teller_is (self, i, QUO_KINDS (SEND))
+      if (!is_own || !quo_story_builder_is (self, i, QUO_KINDS (SEND))
           || quo_relevance_is_periodic (self->levels, i))
         continue;
       quo_trace_read (self->trace, i, &send);
@@ -364,19 +364,19 @@ quo_group_add_work (QuoTeller *self, guint32 invoke)
 
 /* Adds the messages that matter in the exchange of @event. All of a periodic round do, and so do all of a failure detector's probe. */
 void
-quo_group_add_exchange (QuoTeller *self, guint32 event)
+quo_group_add_exchange (QuoStoryBuilder *self, guint32 event)
 {
   guint32 root = quo_relevance_exchange (self->levels, event);
   gboolean is_probe
     = !self->story->is_narrated && quo_declaration_is_about (self->declaration, QUO_ABOUT_FAILURES);
   gboolean is_round = is_probe
-                      || (quo_teller_is (self, event, QUO_KINDS (SEND))
+                      || (quo_story_builder_is (self, event, QUO_KINDS (SEND))
                           && quo_relevance_is_periodic (self->levels, event));
 
   for (guint32 i = MAX (root, self->first);
        i < self->end && i - root < QUO_SEARCH_MAX && self->group.len <= QUO_PAGE_EVENTS; i++)
     if (quo_relevance_exchange (self->levels, i) == root
-        && quo_teller_is (self, i, QUO_KINDS (SEND))
+        && quo_story_builder_is (self, i, QUO_KINDS (SEND))
         && (quo_relevance_is_periodic (self->levels, i)
               ? is_round
               : quo_relevance_level (self->levels, i) == QUO_LEVEL_SUBJECT))
@@ -385,7 +385,7 @@ quo_group_add_exchange (QuoTeller *self, guint32 event)
 
 /* Collects the steps at which the figure shows something. */
 static void
-find_drawn_steps (const QuoTeller *self, QuoMap *steps)
+find_drawn_steps (const QuoStoryBuilder *self, QuoMap *steps)
 {
   gint64 event, level;
 
@@ -396,24 +396,25 @@ find_drawn_steps (const QuoTeller *self, QuoMap *steps)
 }
 
 static gboolean
-is_drawn_step (const QuoTeller *self, const QuoMap *steps, guint32 event)
+is_drawn_step (const QuoStoryBuilder *self, const QuoMap *steps, guint32 event)
 {
   return quo_map_contains (steps, quo_event_origin (self->trace, event))
          || (self->story->has_roles && self->n_nodes <= QUO_SHORT_NODES
-             && event >= self->story->first && !quo_teller_is_initial_election (self, event)
-             && !quo_teller_is_omitted_work (self, event) && quo_teller_changes_role (self, event));
+             && event >= self->story->first && !quo_story_builder_is_initial_election (self, event)
+             && !quo_story_builder_is_omitted_work (self, event)
+             && quo_story_builder_changes_role (self, event));
 }
 
 /* Adds each message that connects two drawn steps, and the further copies of drawn messages. */
 void
-quo_group_add_connections (QuoTeller *self)
+quo_group_add_connections (QuoStoryBuilder *self)
 {
   g_auto (QuoMap) steps = { 0 };
 
   find_drawn_steps (self, &steps);
   for (guint32 i = self->story->first; i < self->story->end; i++)
     {
-      if (!quo_teller_is (self, i, QUO_KINDS (DELIVER) | QUO_KINDS (LOSE)))
+      if (!quo_story_builder_is (self, i, QUO_KINDS (DELIVER) | QUO_KINDS (LOSE)))
         continue;
 
       guint32 send = quo_trace_cause (self->trace, i);

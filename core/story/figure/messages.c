@@ -13,7 +13,7 @@
 
 /* Adds the message that causes each change of a value. A request of the script comes with its operation. */
 static void
-add_value_causes (QuoTeller *self)
+add_value_causes (QuoStoryBuilder *self)
 {
   for (guint i = 0; i < self->changes->len; i++)
     {
@@ -23,7 +23,7 @@ add_value_causes (QuoTeller *self)
       if (send != QUO_NO_EVENT && quo_trace_node (self->trace, send) >= self->n_nodes)
         {
           if (self->story->is_short
-              || quo_teller_is_scripted (self, quo_relevance_exchange (self->levels, send)))
+              || quo_story_builder_is_scripted (self, quo_relevance_exchange (self->levels, send)))
             quo_group_add_whole (self, send);
         }
       else if (!quo_map_contains (&self->picks, send))
@@ -34,7 +34,7 @@ add_value_causes (QuoTeller *self)
 
 /* Takes the messages on whose arrival a lane shows a new role. A reply comes with its quorum. */
 static void
-take_role_causes (QuoTeller *self, guint node)
+take_role_causes (QuoStoryBuilder *self, guint node)
 {
   const QuoStory *story = self->story;
   QuoFlight flight;
@@ -47,37 +47,41 @@ take_role_causes (QuoTeller *self, guint node)
       guint32 event = spans[i].event, send = quo_event_trigger (self->trace, event);
 
       if (send == QUO_NO_EVENT || quo_trace_node (self->trace, send) >= self->n_nodes
-          || !quo_teller_changes_role (self, event) || quo_teller_is_initial_election (self, event)
-          || quo_teller_is_omitted_work (self, event) || quo_map_contains (&self->picks, send))
+          || !quo_story_builder_changes_role (self, event)
+          || quo_story_builder_is_initial_election (self, event)
+          || quo_story_builder_is_omitted_work (self, event)
+          || quo_map_contains (&self->picks, send))
         continue;
       if (quo_trace_flight (self->index, send, &flight) && flight.is_reply && !flight.is_refusal
           && !quo_relevance_is_periodic (self->levels, send))
         quo_group_add_causes (self, send);
-      quo_teller_take (self, QUO_PAGE_EVENTS);
+      quo_story_builder_take (self, QUO_PAGE_EVENTS);
       quo_group_add (self, send, QUO_LEVEL_CONTEXT);
-      quo_teller_take (self, QUO_ANY_EVENTS);
+      quo_story_builder_take (self, QUO_ANY_EVENTS);
     }
 }
 
 /* Adds the requests with which nodes take a new role by themselves. A candidate that loses would
  * otherwise seem to stay silent. */
 static void
-add_announcements (QuoTeller *self)
+add_announcements (QuoStoryBuilder *self)
 {
   QuoFlight flight;
 
   for (guint32 i = self->story->first; i < self->story->end; i++)
-    if (quo_teller_is (self, i, QUO_KINDS (SEND)) && !quo_relevance_is_periodic (self->levels, i)
+    if (quo_story_builder_is (self, i, QUO_KINDS (SEND))
+        && !quo_relevance_is_periodic (self->levels, i)
         && quo_event_trigger (self->trace, i) == QUO_NO_EVENT
-        && !quo_teller_is_initial_election (self, i) && quo_trace_flight (self->index, i, &flight)
-        && MAX (flight.from, flight.to) < self->n_nodes && quo_teller_changes_role (self, i))
+        && !quo_story_builder_is_initial_election (self, i)
+        && quo_trace_flight (self->index, i, &flight)
+        && MAX (flight.from, flight.to) < self->n_nodes && quo_story_builder_changes_role (self, i))
       quo_group_add (self, i, QUO_LEVEL_CONTEXT);
 }
 
 /* Whether only the author's steps explain the roles: in a range, and for a failure detector, where
  * every rumour changes the role of every node twice. */
 static gboolean
-are_roles_narrated (const QuoTeller *self)
+are_roles_narrated (const QuoStoryBuilder *self)
 {
   quo_each (const QuoTurn, turn, self->turns)
     if (turn->claim.kind == QUO_CLAIM_STEP)
@@ -87,36 +91,36 @@ are_roles_narrated (const QuoTeller *self)
 
 /* Takes the messages and writes behind what the lanes show. */
 void
-quo_teller_take_change_messages (QuoTeller *self)
+quo_story_builder_take_change_messages (QuoStoryBuilder *self)
 {
   const QuoStory *story = self->story;
   gboolean has_bands
     = story->has_roles && self->n_nodes <= QUO_SHORT_NODES && !are_roles_narrated (self);
 
   add_value_causes (self);
-  quo_teller_take (self, QUO_ANY_EVENTS);
+  quo_story_builder_take (self, QUO_ANY_EVENTS);
   for (guint node = 0; has_bands && node < self->n_nodes; node++)
     take_role_causes (self, node);
   if (!story->is_narrated)
     {
       if (story->skipped.len == 0)
         quo_group_add_writes_stored (self);
-      quo_teller_take (self, QUO_PAGE_EVENTS);
+      quo_story_builder_take (self, QUO_PAGE_EVENTS);
       quo_group_add_writes_read (self);
-      quo_teller_take (self, QUO_ANY_EVENTS);
+      quo_story_builder_take (self, QUO_ANY_EVENTS);
     }
   quo_group_add_carriers (self);
-  quo_teller_take (self, QUO_ANY_EVENTS);
+  quo_story_builder_take (self, QUO_ANY_EVENTS);
   if (has_bands && story->is_short)
     add_announcements (self);
-  quo_teller_take (self, QUO_SLIDE_EVENTS);
+  quo_story_builder_take (self, QUO_SLIDE_EVENTS);
 }
 
 /* Returns the partition, isolation or cut in which the first copy of @send is lost, or NULL. */
 static const QuoFaultSpan *
-find_blocker (const QuoTeller *self, guint32 send, QuoFlight *ret_flight)
+find_blocker (const QuoStoryBuilder *self, guint32 send, QuoFlight *ret_flight)
 {
-  if (!quo_teller_is (self, send, QUO_KINDS (SEND))
+  if (!quo_story_builder_is (self, send, QUO_KINDS (SEND))
       || !quo_trace_flight (self->index, send, ret_flight) || ret_flight->fate != QUO_FLIGHT_LOST
       || ret_flight->loss != QUO_LOSS_CUT || ret_flight->end >= self->story->end)
     return NULL;
@@ -126,7 +130,7 @@ find_blocker (const QuoTeller *self, guint32 send, QuoFlight *ret_flight)
 /* A partition that no drawn message runs into would seem to block nothing. Takes the first message
  * that it blocks, and the first one in the opposite direction. */
 void
-quo_teller_take_blocked_messages (QuoTeller *self)
+quo_story_builder_take_blocked_messages (QuoStoryBuilder *self)
 {
   g_auto (QuoMap) shown = { 0 };   /* the events that begin faults with a drawn loss */
   g_auto (QuoMap) awaited = { 0 }; /* from those of the others to the opposite link */
@@ -154,13 +158,13 @@ quo_teller_take_blocked_messages (QuoTeller *self)
       else
         continue;
       quo_group_add_whole (self, i);
-      quo_teller_take (self, QUO_PAGE_EVENTS);
+      quo_story_builder_take (self, QUO_PAGE_EVENTS);
     }
 }
 
 /* Whether the step of @request sends that kind of message to another node too. */
 static gboolean
-is_broadcast (const QuoTeller *self, guint32 request)
+is_broadcast (const QuoStoryBuilder *self, guint32 request)
 {
   guint32 step = quo_trace_step (self->trace, request);
   QuoEvent send, other;
@@ -178,7 +182,7 @@ is_broadcast (const QuoTeller *self, guint32 request)
 /* Adds the replies to drawn requests. Without @has_all, an excerpt or a large cluster omits those
  * that accept a broadcast. */
 void
-quo_group_add_replies (QuoTeller *self, gboolean has_all)
+quo_group_add_replies (QuoStoryBuilder *self, gboolean has_all)
 {
   const QuoStory *story = self->story;
   guint32 end = story->end + MIN (self->end - story->end, QUO_SEARCH_MAX);
@@ -187,13 +191,13 @@ quo_group_add_replies (QuoTeller *self, gboolean has_all)
   has_all |= story->is_short && self->n_nodes <= REPLIES_NODES_MAX;
   for (guint32 i = story->first; i < end; i++)
     {
-      if (!quo_teller_is (self, i, QUO_KINDS (SEND)))
+      if (!quo_story_builder_is (self, i, QUO_KINDS (SEND)))
         continue;
 
       guint32 request = quo_event_trigger (self->trace, i);
       QuoLevel level = (QuoLevel) quo_map_get (&self->picks, request);
 
-      if (level == QUO_LEVEL_ROUTINE || quo_teller_request_of (self, i) != request
+      if (level == QUO_LEVEL_ROUTINE || quo_story_builder_request_of (self, i) != request
           || !quo_trace_flight (self->index, i, &reply))
         continue;
       if (reply.is_refusal)
@@ -204,7 +208,7 @@ quo_group_add_replies (QuoTeller *self, gboolean has_all)
 }
 
 static void
-add_votes (QuoTeller *self, guint32 request, QuoLevel level)
+add_votes (QuoStoryBuilder *self, guint32 request, QuoLevel level)
 {
   g_autoptr (GArray) sends
     = quo_trace_list_deciding_votes (self->index, request, self->end, level == QUO_LEVEL_SUBJECT);
@@ -216,7 +220,7 @@ add_votes (QuoTeller *self, guint32 request, QuoLevel level)
 
 /* Takes the votes that decided each election of which a request is drawn. */
 void
-quo_teller_take_votes (QuoTeller *self)
+quo_story_builder_take_votes (QuoStoryBuilder *self)
 {
   const QuoFieldUses *uses = quo_trace_index_uses (self->index);
   g_auto (QuoMap) steps = { 0 };
@@ -230,12 +234,13 @@ quo_teller_take_votes (QuoTeller *self)
         && quo_map_set (&steps, quo_map_pair (quo_trace_step (self->trace, (guint32) event), level),
                         TRUE))
       add_votes (self, (guint32) event, (QuoLevel) level);
-  quo_teller_take (self, self->n_nodes <= QUO_SHORT_NODES ? QUO_ANY_EVENTS : QUO_PAGE_EVENTS);
+  quo_story_builder_take (self,
+                          self->n_nodes <= QUO_SHORT_NODES ? QUO_ANY_EVENTS : QUO_PAGE_EVENTS);
 }
 
 /* Without narration, nothing else would say what a kind of faint arrow is, so its first is labelled. */
 static void
-label_each_kind (QuoTeller *self)
+label_each_kind (QuoStoryBuilder *self)
 {
   g_auto (QuoMap) labelled = { 0 };
   QuoEvent send;
@@ -255,7 +260,7 @@ label_each_kind (QuoTeller *self)
 
 /* Adds the steps at which a lane shows a new role to @steps. */
 static void
-add_role_steps (const QuoTeller *self, QuoMap *steps)
+add_role_steps (const QuoStoryBuilder *self, QuoMap *steps)
 {
   const QuoStory *story = self->story;
 
@@ -274,7 +279,7 @@ add_role_steps (const QuoTeller *self, QuoMap *steps)
 /* A change is not skipped if its message, or anything else of its step, is drawn after all. It
  * then needs the message from another node that caused it. */
 static void
-restore_changes (QuoTeller *self)
+restore_changes (QuoStoryBuilder *self)
 {
   g_auto (QuoMap) skipped = self->story->skipped;
   g_auto (QuoMap) drawn = { 0 };
@@ -295,12 +300,12 @@ restore_changes (QuoTeller *self)
       else if (send != QUO_NO_EVENT && quo_trace_node (self->trace, send) < self->n_nodes)
         quo_group_add (self, send, QUO_LEVEL_CONTEXT);
     }
-  quo_teller_take (self, QUO_ANY_EVENTS);
+  quo_story_builder_take (self, QUO_ANY_EVENTS);
 }
 
 /* Takes replies, requests and connections until none is missing. */
 void
-quo_teller_complete_messages (QuoTeller *self)
+quo_story_builder_complete_messages (QuoStoryBuilder *self)
 {
   gint64 event, level;
 
@@ -309,12 +314,13 @@ quo_teller_complete_messages (QuoTeller *self)
     {
       n = self->picks.len;
       for (guint at = 0; quo_map_next (&self->picks, &at, &event, &level);)
-        quo_group_add (self, quo_teller_request_of (self, (guint32) event), QUO_LEVEL_CONTEXT);
+        quo_group_add (self, quo_story_builder_request_of (self, (guint32) event),
+                       QUO_LEVEL_CONTEXT);
       quo_group_add_replies (self, FALSE);
-      quo_teller_take (self, QUO_ANY_EVENTS);
-      quo_teller_take_votes (self);
+      quo_story_builder_take (self, QUO_ANY_EVENTS);
+      quo_story_builder_take_votes (self);
       quo_group_add_connections (self);
-      quo_teller_take (self, QUO_ANY_EVENTS);
+      quo_story_builder_take (self, QUO_ANY_EVENTS);
       if (n == self->picks.len)
         restore_changes (self);
     }

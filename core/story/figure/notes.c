@@ -10,7 +10,7 @@
 
 /* Whether a note states something that no arrow or operation shows. */
 static gboolean
-is_fact (const QuoTeller *self, guint32 event)
+is_fact (const QuoStoryBuilder *self, guint32 event)
 {
   static const QuoMeaning facts[] = {
     QUO_MEANS_CHOSEN,    QUO_MEANS_SUSPECTED,   QUO_MEANS_DECLARED_FAILED, QUO_MEANS_TRUSTED,
@@ -27,26 +27,26 @@ is_fact (const QuoTeller *self, guint32 event)
 
 /* Whether the finding, the author or a command is about a note. */
 static gboolean
-is_asked_for (const QuoTeller *self, guint32 event)
+is_asked_for (const QuoStoryBuilder *self, guint32 event)
 {
   quo_each (const QuoTurn, turn, self->turns)
     if (turn->claim.kind == QUO_CLAIM_STEP && (turn->has_focus || self->has_range)
         && quo_events_contain (turn->events, event))
       return TRUE;
   return event == self->climax
-         || quo_teller_is (self, quo_event_origin (self->trace, event), QUO_KINDS (COMMAND));
+         || quo_story_builder_is (self, quo_event_origin (self->trace, event), QUO_KINDS (COMMAND));
 }
 
 /* Adds the facts that labelled messages lead to. A note at one receiver alone would suggest that
  * the others did not do the same. */
 static void
-add_facts (QuoTeller *self)
+add_facts (QuoStoryBuilder *self)
 {
   QuoEvent note;
 
   for (guint32 i = self->story->first; i < self->story->end; i++)
     {
-      if (!quo_teller_is (self, i, QUO_KINDS (NOTE))
+      if (!quo_story_builder_is (self, i, QUO_KINDS (NOTE))
           || quo_map_get (&self->picks, quo_event_trigger (self->trace, i)) != QUO_LEVEL_SUBJECT)
         continue;
       quo_trace_read (self->trace, i, &note);
@@ -54,14 +54,14 @@ add_facts (QuoTeller *self)
       const QuoNoteSpec *spec = &self->declaration->notes[note.what];
 
       if (spec->is_notable && spec->tone != QUO_TONE_NEUTRAL && is_fact (self, i)
-          && !quo_teller_lane_shows (self, i))
+          && !quo_story_builder_lane_shows (self, i))
         quo_group_add (self, i, QUO_LEVEL_SUBJECT);
     }
 }
 
 /* Removes the marks that would repeat the lane, or in a narration the effects of a command or a timeout. */
 static void
-remove_repetitions (QuoTeller *self)
+remove_repetitions (QuoStoryBuilder *self)
 {
   for (guint32 i = self->story->first; i < self->story->end; i++)
     {
@@ -72,12 +72,13 @@ remove_repetitions (QuoTeller *self)
       guint32 origin = quo_event_origin (self->trace, i);
       gboolean is_commanded
         = origin != i
-          && quo_teller_is (self, origin,
-                            QUO_KINDS (COMMAND)
-                              | (self->story->is_narrated ? QUO_KINDS (TIMEOUT) : 0));
+          && quo_story_builder_is (self, origin,
+                                   QUO_KINDS (COMMAND)
+                                     | (self->story->is_narrated ? QUO_KINDS (TIMEOUT) : 0));
 
-      if (quo_teller_is (self, i, QUO_KINDS (NOTE))
-          && (quo_teller_lane_shows (self, i) || !(is_fact (self, i) || is_asked_for (self, i))
+      if (quo_story_builder_is (self, i, QUO_KINDS (NOTE))
+          && (quo_story_builder_lane_shows (self, i)
+              || !(is_fact (self, i) || is_asked_for (self, i))
               || (is_commanded && !self->story->is_narrated
                   && quo_map_contains (&self->picks, origin))))
         quo_map_remove (&self->picks, i);
@@ -87,9 +88,9 @@ remove_repetitions (QuoTeller *self)
 }
 
 void
-quo_teller_choose_notes (QuoTeller *self)
+quo_story_builder_choose_notes (QuoStoryBuilder *self)
 {
   remove_repetitions (self);
   add_facts (self);
-  quo_teller_take (self, QUO_SLIDE_EVENTS);
+  quo_story_builder_take (self, QUO_SLIDE_EVENTS);
 }

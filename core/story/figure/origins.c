@@ -10,7 +10,7 @@
 /* Adds the period's latest operation before @event that may have written @value to @key, with the
  * messages that it waits for. */
 static void
-add_writer (QuoTeller *self, guint32 event, gint64 key, gint64 value)
+add_writer (QuoStoryBuilder *self, guint32 event, gint64 key, gint64 value)
 {
   guint n;
   const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
@@ -30,7 +30,7 @@ add_writer (QuoTeller *self, guint32 event, gint64 key, gint64 value)
 
 /* Adds the writes whose values the drawn reads return. */
 void
-quo_group_add_writes_read (QuoTeller *self)
+quo_group_add_writes_read (QuoStoryBuilder *self)
 {
   QuoTraceCall call;
   gint64 event, level;
@@ -42,7 +42,7 @@ quo_group_add_writes_read (QuoTeller *self)
 
 /* Adds the writes whose values the lanes show. */
 void
-quo_group_add_writes_stored (QuoTeller *self)
+quo_group_add_writes_stored (QuoStoryBuilder *self)
 {
   QuoNames *names = quo_trace_names (self->trace);
 
@@ -53,7 +53,7 @@ quo_group_add_writes_stored (QuoTeller *self)
 }
 
 static gboolean
-carries (const QuoTeller *self, guint32 send, const QuoItem *item)
+carries (const QuoStoryBuilder *self, guint32 send, const QuoCardItem *item)
 {
   QuoCargo cargo;
 
@@ -68,14 +68,14 @@ carries (const QuoTeller *self, guint32 send, const QuoItem *item)
 /* Returns the send of a message that has brought @item to the node of @event by then: a drawn one,
  * or else the latest, or QUO_NO_EVENT. */
 static guint32
-find_carrier (const QuoTeller *self, guint32 event, const QuoItem *item)
+find_carrier (const QuoStoryBuilder *self, guint32 event, const QuoCardItem *item)
 {
   guint32 latest = QUO_NO_EVENT;
 
   for (guint32 i = event + 1; i-- > self->story->first && event - i < QUO_SEARCH_MAX;)
     {
       if (quo_trace_node (self->trace, i) != quo_trace_node (self->trace, event)
-          || !quo_teller_is (self, i, QUO_KINDS (DELIVER)))
+          || !quo_story_builder_is (self, i, QUO_KINDS (DELIVER)))
         continue;
 
       guint32 send = quo_trace_cause (self->trace, i);
@@ -93,13 +93,13 @@ find_carrier (const QuoTeller *self, guint32 event, const QuoItem *item)
 /* A node may keep a value aside, and store it when another message arrives. Adds the one that
  * brought it. */
 void
-quo_group_add_carriers (QuoTeller *self)
+quo_group_add_carriers (QuoStoryBuilder *self)
 {
   quo_each (const QuoValueChange, change, self->changes)
     {
       const QuoDatum *now = &change->now;
       gboolean is_stored = (change->effects & QUO_VALUE_STORED) != 0 && now->values.n == 1;
-      const QuoItem *item = is_stored ? &now->values.at[0] : &now->pending;
+      const QuoCardItem *item = is_stored ? &now->values.at[0] : &now->pending;
 
       if (change->delivery == QUO_NO_EVENT || item->text == NULL
           || quo_cards_writer (self->cards, item) == QUO_NO_NODE)

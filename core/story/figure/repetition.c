@@ -23,7 +23,7 @@
 /* Folds the spans of one node. */
 typedef struct
 {
-  QuoTeller *teller;
+  QuoStoryBuilder *builder;
   const QuoRoleSpan *spans;
   guint n_spans;
   GArray *borders; /* of guint32: the events that end a stretch, in order */
@@ -45,7 +45,7 @@ add_ends (GArray *events, const QuoFaultSpan *fault)
 }
 
 static GArray *
-list_borders (const QuoTeller *self)
+list_borders (const QuoStoryBuilder *self)
 {
   GArray *borders = g_array_new (FALSE, FALSE, sizeof (guint32));
   guint n;
@@ -68,20 +68,20 @@ static gboolean
 is_spontaneous (const Folder *self, guint nth)
 {
   const QuoRoleSpan *span = &self->spans[nth];
-  guint32 root = quo_relevance_exchange (self->teller->levels, span->event);
+  guint32 root = quo_relevance_exchange (self->builder->levels, span->event);
   gboolean stays_up = span->life == QUO_LIFE_UP && (nth == 0 || span[-1].life == QUO_LIFE_UP);
 
   return stays_up && span->role >= 0 && span->role < ROLES_MAX
-         && quo_teller_is (self->teller, root, QUO_KINDS (TIMEOUT))
-         && !quo_teller_is_scripted (self->teller, root);
+         && quo_story_builder_is (self->builder, root, QUO_KINDS (TIMEOUT))
+         && !quo_story_builder_is_scripted (self->builder, root);
 }
 
 static QuoTime
 duration (const Folder *self, guint nth)
 {
-  QuoTrace *trace = self->teller->trace;
+  QuoTrace *trace = self->builder->trace;
   QuoTime end = nth + 1 < self->n_spans ? quo_trace_time (trace, self->spans[nth + 1].event)
-                                        : quo_run_end (self->teller->story->run);
+                                        : quo_run_end (self->builder->story->run);
 
   return end - quo_trace_time (trace, self->spans[nth].event);
 }
@@ -122,7 +122,7 @@ fold (Folder *self, guint first, guint end)
   while (first + 1 < end && duration (self, first) == 0)
     first++;
   for (guint i = first + 1; i < end; i++)
-    quo_map_set (&self->teller->story->folded, self->spans[i].event, TRUE);
+    quo_map_set (&self->builder->story->folded, self->spans[i].event, TRUE);
 }
 
 static void
@@ -147,7 +147,7 @@ fold_stretch (Folder *self, guint first, guint end)
 static void
 fold_attempts (Folder *self, guint first, guint end)
 {
-  QuoTrace *trace = self->teller->trace;
+  QuoTrace *trace = self->builder->trace;
 
   for (guint i = first + 1, start = first; i <= end; i++)
     {
@@ -165,13 +165,13 @@ fold_attempts (Folder *self, guint first, guint end)
 
 /* Needs the evidence and the narration's steps, and precedes the other turns. */
 void
-quo_teller_fold_roles (QuoTeller *self)
+quo_story_builder_fold_roles (QuoStoryBuilder *self)
 {
   g_autoptr (GArray) borders = list_borders (self);
 
   for (guint node = 0; node < self->n_nodes; node++)
     {
-      Folder folder = { .teller = self, .borders = borders };
+      Folder folder = { .builder = self, .borders = borders };
 
       folder.spans = quo_trace_index_spans (self->index, node, self->end, &folder.n_spans);
 
@@ -187,7 +187,7 @@ quo_teller_fold_roles (QuoTeller *self)
 
 /* In a commit protocol, the roles of consecutive transactions that are not drawn share a band. */
 void
-quo_teller_fold_omitted_work (QuoTeller *self)
+quo_story_builder_fold_omitted_work (QuoStoryBuilder *self)
 {
   if (!quo_declaration_is_about (self->declaration, QUO_ABOUT_COMMIT | QUO_ABOUT_SAGAS))
     return;
@@ -202,7 +202,7 @@ quo_teller_fold_omitted_work (QuoTeller *self)
           gboolean stays_up
             = i > 0 && spans[i].life == QUO_LIFE_UP && spans[i - 1].life == QUO_LIFE_UP;
 
-          if (!stays_up || !quo_teller_is_omitted_work (self, spans[i].event))
+          if (!stays_up || !quo_story_builder_is_omitted_work (self, spans[i].event))
             n_omitted = 0;
           else if (++n_omitted > 2)
             quo_map_set (&self->story->folded, spans[i - 1].event, TRUE);
@@ -212,7 +212,7 @@ quo_teller_fold_omitted_work (QuoTeller *self)
 
 /* Returns the events at which the figure shows something, with the ends of the period, in order. */
 static GArray *
-list_drawn (QuoTeller *self)
+list_drawn (QuoStoryBuilder *self)
 {
   const QuoStory *story = self->story;
   GArray *drawn = g_array_new (FALSE, FALSE, sizeof (guint32));
@@ -220,7 +220,9 @@ list_drawn (QuoTeller *self)
   g_array_append_vals (drawn, (guint32[]){ story->first, story->end }, 2);
   quo_each (const QuoStoryEvent, told, story->events)
     g_array_append_vals (drawn,
-                         (guint32[]){ told->event, quo_teller_completion (self, told->event) }, 2);
+                         (guint32[]){ told->event,
+                                      quo_story_builder_completion (self, told->event) },
+                         2);
   quo_each (const QuoValueChange, change, self->changes)
     g_array_append_val (drawn, change->event);
   g_array_sort (drawn, compare_events);
@@ -238,7 +240,7 @@ is_idle (GArray *events, guint32 first, guint32 last)
 
 /* Removes from the lanes the outages during which nothing is drawn. */
 static void
-fold_outages (QuoTeller *self, GArray *drawn)
+fold_outages (QuoStoryBuilder *self, GArray *drawn)
 {
   for (guint node = 0; node < self->n_nodes; node++)
     {
@@ -259,7 +261,7 @@ fold_outages (QuoTeller *self, GArray *drawn)
 
 /* Lists the faults to draw, once the events are chosen. */
 void
-quo_teller_list_faults (QuoTeller *self)
+quo_story_builder_list_faults (QuoStoryBuilder *self)
 {
   QuoStory *story = self->story;
   g_autoptr (GArray) drawn = list_drawn (self);

@@ -27,9 +27,10 @@ quo_run_is_narrated (QuoRun *run)
 }
 
 static gboolean
-is_scripted_call (const QuoTeller *self, guint32 event)
+is_scripted_call (const QuoStoryBuilder *self, guint32 event)
 {
-  return quo_teller_is (self, event, QUO_KINDS (INVOKE)) && quo_teller_is_scripted (self, event);
+  return quo_story_builder_is (self, event, QUO_KINDS (INVOKE))
+         && quo_story_builder_is_scripted (self, event);
 }
 
 static gboolean
@@ -43,47 +44,49 @@ is_in_focus (GPtrArray *focus, guint32 event)
 
 /* Returns the last fault or scripted operation of an interval, or 0. A few commands count as one. */
 static guint32
-find_last_action (const QuoTeller *self, guint32 first, guint32 end)
+find_last_action (const QuoStoryBuilder *self, guint32 first, guint32 end)
 {
   guint32 last = 0, commands[2] = { 0, 0 };
   guint n_commands = 0;
 
   for (guint32 i = first; i < end; i++)
-    if (quo_teller_is (self, i, QUO_KINDS (COMMAND)))
+    if (quo_story_builder_is (self, i, QUO_KINDS (COMMAND)))
       commands[n_commands++ > 0] = i;
-    else if (quo_teller_is (self, i, QUO_KINDS_FAULT) || is_scripted_call (self, i))
+    else if (quo_story_builder_is (self, i, QUO_KINDS_FAULT) || is_scripted_call (self, i))
       last = i;
   return MAX (last, commands[n_commands > COMMANDS_MAX]);
 }
 
 /* A step without a focus is about what the script does in it, and what follows the last of that. */
 static gboolean
-is_told (const QuoTeller *self,
+is_told (const QuoStoryBuilder *self,
          GPtrArray *focus,
          QuoRelevance *levels,
          guint32 since,
          guint32 event)
 {
-  if (quo_teller_is (self, event, QUO_KINDS_FAULT)
+  if (quo_story_builder_is (self, event, QUO_KINDS_FAULT)
       || (focus == NULL && event >= since && is_scripted_call (self, event)))
     return quo_relevance_level (self->levels, event) == QUO_LEVEL_SUBJECT;
   if (quo_relevance_level (levels, event) != QUO_LEVEL_SUBJECT
-      || quo_teller_is (self, event, QUO_KINDS (ACTION) | QUO_KINDS (VIOLATION)))
+      || quo_story_builder_is (self, event, QUO_KINDS (ACTION) | QUO_KINDS (VIOLATION)))
     return FALSE;
 
   guint32 root = quo_relevance_exchange (self->levels, event);
 
   if (focus == NULL)
     return event >= since || is_scripted_call (self, root);
-  return quo_teller_is (self, event, QUO_KINDS (SEND) | QUO_KINDS (INVOKE))
-         || quo_teller_is (self, root, QUO_KINDS (COMMAND)) || is_in_focus (focus, event);
+  return quo_story_builder_is (self, event, QUO_KINDS (SEND) | QUO_KINDS (INVOKE))
+         || quo_story_builder_is (self, root, QUO_KINDS (COMMAND)) || is_in_focus (focus, event);
 }
 
 static void
-add_step (QuoTeller *self, guint nth, guint32 first, guint32 end)
+add_step (QuoStoryBuilder *self, guint nth, guint32 first, guint32 end)
 {
   QuoRun *run = self->story->run;
-  QuoTurn *turn = quo_teller_add_turn (self, (QuoClaim){ QUO_CLAIM_STEP, QUO_NO_EVENT, nth }, end);
+  QuoTurn *turn
+    = quo_story_builder_add_turning_point (self, (QuoClaim){ QUO_CLAIM_STEP, QUO_NO_EVENT, nth },
+                                           end);
   g_autoptr (GArray) in_flight = g_array_new (FALSE, FALSE, sizeof (guint32));
   guint32 since = find_last_action (self, first, end);
   g_auto (QuoPassage) passage = { 0 };
@@ -134,7 +137,7 @@ sort_steps (QuoRun *run)
  * introduces the cast, a question asks about the next step, and the captions of a lesson describe
  * its own pictures. */
 gboolean
-quo_teller_add_steps (QuoTeller *self)
+quo_story_builder_add_steps (QuoStoryBuilder *self)
 {
   QuoRun *run = self->story->run;
   QuoScenario *scenario = quo_run_scenario (run);

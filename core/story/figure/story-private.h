@@ -60,81 +60,81 @@ typedef struct
   QuoMap group;        /* likewise: events that are taken together, or not at all */
   gboolean is_literal; /* the author chose the group, so it keeps redirects and periodic rounds */
   gboolean is_period_fixed;
-} QuoTeller;
+} QuoStoryBuilder;
 
 #define QUO_TURN(self, i)      (&g_array_index ((self)->turns, QuoTurn, (i)))
 #define QUO_CHANGE(self, i)    (&g_array_index ((self)->changes, QuoValueChange, (i)))
 #define QUO_EVENT_AT(array, i) (g_array_index ((array), guint32, (i)))
 
 static inline gboolean
-quo_teller_is (const QuoTeller *self, guint32 event, guint kinds)
+quo_story_builder_is (const QuoStoryBuilder *self, guint32 event, guint kinds)
 {
   return event != QUO_NO_EVENT && quo_kind_is_in (quo_trace_kind (self->trace, event), kinds);
 }
 
 /* events.c */
-gboolean quo_teller_is_scripted (const QuoTeller *self, guint32 event);
-gboolean quo_teller_is_warning (const QuoTeller *self, guint32 event);
-gboolean quo_teller_changes_role (const QuoTeller *self, guint32 event);
-guint32 quo_teller_request_of (const QuoTeller *self, guint32 reply);
-guint32 quo_teller_completion (const QuoTeller *self, guint32 event);
-gboolean quo_teller_is_omitted_work (const QuoTeller *self, guint32 event);
-gboolean quo_teller_is_initial_election (const QuoTeller *self, guint32 event);
+gboolean quo_story_builder_is_scripted (const QuoStoryBuilder *self, guint32 event);
+gboolean quo_story_builder_is_warning (const QuoStoryBuilder *self, guint32 event);
+gboolean quo_story_builder_changes_role (const QuoStoryBuilder *self, guint32 event);
+guint32 quo_story_builder_request_of (const QuoStoryBuilder *self, guint32 reply);
+guint32 quo_story_builder_completion (const QuoStoryBuilder *self, guint32 event);
+gboolean quo_story_builder_is_omitted_work (const QuoStoryBuilder *self, guint32 event);
+gboolean quo_story_builder_is_initial_election (const QuoStoryBuilder *self, guint32 event);
 gboolean quo_events_contain (GArray *events, guint32 event);
 
 /* evidence.c */
-void quo_teller_find_evidence (QuoTeller *self, gboolean has_shape);
-void quo_teller_complete_evidence (QuoTeller *self);
+void quo_story_builder_find_evidence (QuoStoryBuilder *self, gboolean has_shape);
+void quo_story_builder_complete_evidence (QuoStoryBuilder *self);
 
-/* turns.c */
+/* turning-points.c */
 GArray *quo_run_list_leader_claims (QuoRun *run);
-guint32 quo_teller_find_initial_election (const QuoTeller *self);
-QuoTurn *quo_teller_add_turn (QuoTeller *self, QuoClaim claim, guint32 end);
-void quo_teller_find_turns (QuoTeller *self);
+guint32 quo_story_builder_find_initial_election (const QuoStoryBuilder *self);
+QuoTurn *quo_story_builder_add_turning_point (QuoStoryBuilder *self, QuoClaim claim, guint32 end);
+void quo_story_builder_find_turning_points (QuoStoryBuilder *self);
 
 /* steps.c */
-gboolean quo_teller_add_steps (QuoTeller *self);
+gboolean quo_story_builder_add_steps (QuoStoryBuilder *self);
 
 /* contents.c */
-void quo_teller_open_lanes (QuoTeller *self);
-void quo_teller_fill_lanes (QuoTeller *self, gboolean may_skip);
-gboolean quo_teller_lane_shows (const QuoTeller *self, guint32 event);
-gboolean quo_teller_has_room (const QuoTeller *self, guint32 first, guint32 end);
+void quo_story_builder_open_lanes (QuoStoryBuilder *self);
+void quo_story_builder_fill_lanes (QuoStoryBuilder *self, gboolean may_skip);
+gboolean quo_story_builder_lane_shows (const QuoStoryBuilder *self, guint32 event);
+gboolean quo_story_builder_has_room (const QuoStoryBuilder *self, guint32 first, guint32 end);
 
 /* repetition.c */
-void quo_teller_fold_roles (QuoTeller *self);
-void quo_teller_fold_omitted_work (QuoTeller *self);
-void quo_teller_list_faults (QuoTeller *self);
+void quo_story_builder_fold_roles (QuoStoryBuilder *self);
+void quo_story_builder_fold_omitted_work (QuoStoryBuilder *self);
+void quo_story_builder_list_faults (QuoStoryBuilder *self);
 
 /* groups.c */
-gboolean quo_teller_take (QuoTeller *self, guint n_max);
-void quo_group_add_work (QuoTeller *self, guint32 invoke);
-void quo_group_add (QuoTeller *self, guint32 event, QuoLevel level);
-void quo_group_add_whole (QuoTeller *self, guint32 event);
-void quo_group_add_causes (QuoTeller *self, guint32 event);
-void quo_group_add_exchange (QuoTeller *self, guint32 event);
-void quo_group_add_connections (QuoTeller *self);
+gboolean quo_story_builder_take (QuoStoryBuilder *self, guint n_max);
+void quo_group_add_work (QuoStoryBuilder *self, guint32 invoke);
+void quo_group_add (QuoStoryBuilder *self, guint32 event, QuoLevel level);
+void quo_group_add_whole (QuoStoryBuilder *self, guint32 event);
+void quo_group_add_causes (QuoStoryBuilder *self, guint32 event);
+void quo_group_add_exchange (QuoStoryBuilder *self, guint32 event);
+void quo_group_add_connections (QuoStoryBuilder *self);
 
 /* origins.c */
-void quo_group_add_writes_read (QuoTeller *self);
-void quo_group_add_writes_stored (QuoTeller *self);
-void quo_group_add_carriers (QuoTeller *self);
+void quo_group_add_writes_read (QuoStoryBuilder *self);
+void quo_group_add_writes_stored (QuoStoryBuilder *self);
+void quo_group_add_carriers (QuoStoryBuilder *self);
 
 /* messages.c */
-void quo_group_add_replies (QuoTeller *self, gboolean has_all);
-void quo_teller_take_change_messages (QuoTeller *self);
-void quo_teller_take_votes (QuoTeller *self);
-void quo_teller_take_blocked_messages (QuoTeller *self);
-void quo_teller_complete_messages (QuoTeller *self);
+void quo_group_add_replies (QuoStoryBuilder *self, gboolean has_all);
+void quo_story_builder_take_change_messages (QuoStoryBuilder *self);
+void quo_story_builder_take_votes (QuoStoryBuilder *self);
+void quo_story_builder_take_blocked_messages (QuoStoryBuilder *self);
+void quo_story_builder_complete_messages (QuoStoryBuilder *self);
 
 /* notes.c */
-void quo_teller_choose_notes (QuoTeller *self);
+void quo_story_builder_choose_notes (QuoStoryBuilder *self);
 
 /* selection.c */
-void quo_teller_select (QuoTeller *self);
-void quo_teller_select_in_order (QuoTeller *self, guint n_max);
+void quo_story_builder_select (QuoStoryBuilder *self);
+void quo_story_builder_select_in_order (QuoStoryBuilder *self, guint n_max);
 
 /* beats.c */
-void quo_teller_add_beats (QuoTeller *self);
+void quo_story_builder_add_beats (QuoStoryBuilder *self);
 
 G_END_DECLS

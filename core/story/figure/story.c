@@ -84,12 +84,12 @@ quo_run_is_short (QuoRun *run)
 }
 
 static gboolean
-is_wrong (const QuoTeller *self, guint32 event)
+is_wrong (const QuoStoryBuilder *self, guint32 event)
 {
   const QuoProblem *problem = quo_problems_answer (self->story->problems, event);
 
   return !self->request->hides_verdict
-         && (quo_teller_is (self, event, QUO_KINDS (VIOLATION))
+         && (quo_story_builder_is (self, event, QUO_KINDS (VIOLATION))
              || (problem != NULL && !problem->is_cause));
 }
 
@@ -102,7 +102,7 @@ compare_events (gconstpointer a, gconstpointer b)
 }
 
 static void
-list_events (const QuoTeller *self)
+list_events (const QuoStoryBuilder *self)
 {
   gint64 index, level;
 
@@ -110,7 +110,8 @@ list_events (const QuoTeller *self)
     {
       QuoStoryEvent event = { (guint32) index, (QuoLevel) level };
 
-      if (self->request->hides_verdict && quo_teller_is (self, event.event, QUO_KINDS (VIOLATION)))
+      if (self->request->hides_verdict
+          && quo_story_builder_is (self, event.event, QUO_KINDS (VIOLATION)))
         continue;
       event.is_wrong = is_wrong (self, event.event);
       g_array_append_val (self->story->events, event);
@@ -120,7 +121,7 @@ list_events (const QuoTeller *self)
 
 /* A small cluster has all its nodes. Other participants have a lane if they take part. */
 static void
-list_lanes (const QuoTeller *self)
+list_lanes (const QuoStoryBuilder *self)
 {
   QuoStory *story = self->story;
   g_auto (QuoMap) used = { 0 };
@@ -148,13 +149,13 @@ list_lanes (const QuoTeller *self)
 }
 
 static guint
-count_unmarked_warnings (const QuoTeller *self)
+count_unmarked_warnings (const QuoStoryBuilder *self)
 {
   guint n_drawn[G_MAXUINT8 + 1] = { 0 }, n_omitted[G_MAXUINT8 + 1] = { 0 }, n = 0;
   QuoEvent note;
 
   for (guint32 i = self->story->first; i < self->story->end; i++)
-    if (quo_teller_is_warning (self, i))
+    if (quo_story_builder_is_warning (self, i))
       {
         quo_trace_read (self->trace, i, &note);
         (quo_map_contains (&self->picks, i) ? n_drawn : n_omitted)[(guint8) note.what]++;
@@ -165,14 +166,15 @@ count_unmarked_warnings (const QuoTeller *self)
 }
 
 static void
-count_omitted (const QuoTeller *self)
+count_omitted (const QuoStoryBuilder *self)
 {
   QuoStory *story = self->story;
 
   for (guint32 i = story->first; i < story->end; i++)
-    if (quo_teller_is (self, i, QUO_KINDS (SEND)) && !quo_map_contains (&self->picks, i))
+    if (quo_story_builder_is (self, i, QUO_KINDS (SEND)) && !quo_map_contains (&self->picks, i))
       quo_omitted_add (&story->omitted, self->levels, i);
-    else if (quo_teller_is (self, i, QUO_KINDS (INVOKE)) && !quo_map_contains (&self->picks, i))
+    else if (quo_story_builder_is (self, i, QUO_KINDS (INVOKE))
+             && !quo_map_contains (&self->picks, i))
       story->n_operations_omitted++;
   story->n_warnings_omitted = count_unmarked_warnings (self);
 
@@ -183,11 +185,11 @@ count_omitted (const QuoTeller *self)
 
   for (guint32 i = 0; i < quo_trace_length (self->trace) && !story->is_excerpt; i++)
     story->is_excerpt = (i < story->first || i >= story->end)
-                        && quo_teller_is (self, i, QUO_KINDS (SEND) | QUO_KINDS_FAULT);
+                        && quo_story_builder_is (self, i, QUO_KINDS (SEND) | QUO_KINDS_FAULT);
 }
 
 static void
-tell (QuoTeller *self)
+tell (QuoStoryBuilder *self)
 {
   QuoStory *story = self->story;
   const QuoStoryRequest *request = self->request;
@@ -195,7 +197,7 @@ tell (QuoTeller *self)
     = !quo_run_is_foreign_trace (story->run)
       && (request->filter == NULL || !quo_filter_is_search (quo_find_words (request->filter)));
 
-  story->is_narrated = has_turns && quo_teller_add_steps (self);
+  story->is_narrated = has_turns && quo_story_builder_add_steps (self);
 
   gboolean is_chosen = story->is_narrated && self->has_range;
 
@@ -216,26 +218,26 @@ tell (QuoTeller *self)
   gboolean is_selected = has_turns && !request->has_all;
 
   if (is_selected && !self->has_range && !request->has_all_beats)
-    self->election_end = quo_teller_find_initial_election (self);
-  quo_teller_find_evidence (self, is_selected && !story->is_short
-                                    && !(story->is_narrated && self->has_range));
+    self->election_end = quo_story_builder_find_initial_election (self);
+  quo_story_builder_find_evidence (self, is_selected && !story->is_short
+                                           && !(story->is_narrated && self->has_range));
   if (!request->has_all)
-    quo_teller_fold_roles (self);
-  quo_teller_open_lanes (self);
+    quo_story_builder_fold_roles (self);
+  quo_story_builder_open_lanes (self);
   if (is_selected)
-    quo_teller_complete_evidence (self);
+    quo_story_builder_complete_evidence (self);
   if (has_turns)
-    quo_teller_find_turns (self);
+    quo_story_builder_find_turning_points (self);
   if (is_selected)
-    quo_teller_select (self);
+    quo_story_builder_select (self);
   else
-    quo_teller_select_in_order (self, request->has_all ? ALL_MAX : MATCHES_MAX);
+    quo_story_builder_select_in_order (self, request->has_all ? ALL_MAX : MATCHES_MAX);
   g_assert (self->first <= story->first && story->first <= story->end && story->end <= self->end);
   list_events (self);
   list_lanes (self);
-  quo_teller_list_faults (self);
+  quo_story_builder_list_faults (self);
   count_omitted (self);
-  quo_teller_add_beats (self);
+  quo_story_builder_add_beats (self);
 }
 
 static void
@@ -268,7 +270,7 @@ quo_story_new (QuoRun *run, const QuoStoryRequest *request)
   g_autoptr (QuoCards) cards = quo_cards_new (run);
   g_autoptr (GArray) evidence = g_array_new (FALSE, FALSE, sizeof (guint32));
   g_autoptr (GArray) turns = g_array_new (FALSE, FALSE, sizeof (QuoTurn));
-  QuoTeller self = {
+  QuoStoryBuilder self = {
     .story = story,
     .request = request,
     .trace = trace,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The moments of the second priority: the turning points of turns.c, and the script's actions. */
+/* The moments of the second priority: the turning points of figure/turning-points.c, and the script's actions. */
 
 #include "story/moments/moments-private.h"
 

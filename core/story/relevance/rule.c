@@ -344,7 +344,7 @@ judge_return (QuoRule *self, guint32 event)
 
 /* Until it is judged, a send has the mark of the message that it answers. */
 static inline gboolean
-is_periodic (const QuoRule *self, guint32 event, const QuoOutline *send)
+is_periodic (const QuoRule *self, guint32 event, const QuoEventOutline *send)
 {
   QuoRoutine routine = self->kinds[send->what].routine;
 
@@ -375,7 +375,7 @@ is_redirect (const QuoEvent *send)
 
 /* Clients are redirected after every change of leader, so only the first redirect is news. */
 static void
-judge_refusal (QuoRule *self, guint32 event, const QuoOutline *outline)
+judge_refusal (QuoRule *self, guint32 event, const QuoEventOutline *outline)
 {
   MessageKind *kind = &self->kinds[outline->what];
   QuoEvent send;
@@ -411,7 +411,7 @@ join_operation (QuoRule *self, guint32 event)
 
 /* In a scripted exchange, messages of one kind with different contents count apart. */
 static void
-judge_first_on_link (QuoRule *self, guint32 event, const QuoOutline *outline)
+judge_first_on_link (QuoRule *self, guint32 event, const QuoEventOutline *outline)
 {
   gboolean is_scripted = has_mark (self, event, QUO_MARK_SCRIPTED);
   gint64 key = make_key (NEWS_MESSAGE, who (self, event, outline->node),
@@ -435,7 +435,7 @@ judge_first_on_link (QuoRule *self, guint32 event, const QuoOutline *outline)
 
 /* Whether @send is made by the timer of a first retry, or answers such a message. */
 static inline gboolean
-is_first_retry (const QuoRule *self, const QuoOutline *send)
+is_first_retry (const QuoRule *self, const QuoEventOutline *send)
 {
   if (send->cause == QUO_NO_EVENT || !has_mark (self, send->cause, QUO_MARK_RETRY))
     return FALSE;
@@ -444,7 +444,7 @@ is_first_retry (const QuoRule *self, const QuoOutline *send)
 }
 
 static inline void
-judge_send (QuoRule *self, guint32 event, const QuoOutline *send)
+judge_send (QuoRule *self, guint32 event, const QuoEventOutline *send)
 {
   const MessageKind *kind = &self->kinds[send->what];
 
@@ -608,7 +608,7 @@ judge_changes (QuoRule *self, guint32 event)
 }
 
 static gboolean
-begins_exchange (const QuoRule *self, const QuoOutline *outline)
+begins_exchange (const QuoRule *self, const QuoEventOutline *outline)
 {
   if (outline->cause == QUO_NO_EVENT || outline->kind == QUO_EVENT_INVOKE)
     return TRUE;
@@ -629,7 +629,7 @@ judge_timeout (QuoRule *self, guint32 event)
 }
 
 static void
-judge_other (QuoRule *self, guint32 event, const QuoOutline *outline)
+judge_other (QuoRule *self, guint32 event, const QuoEventOutline *outline)
 {
   const guint occurrences = QUO_KINDS (NOTE) | QUO_KINDS (VIOLATION) | QUO_KINDS (COMMAND)
                             | QUO_KINDS (PROGRESS) | QUO_KINDS (BREAKER) | QUO_KINDS (FALLBACK);
@@ -656,7 +656,7 @@ judge_other (QuoRule *self, guint32 event, const QuoOutline *outline)
 
 /* Most events are sends and deliveries, so they take the shortest way. */
 static inline void
-judge (QuoRule *self, guint32 event, const QuoOutline *outline)
+judge (QuoRule *self, guint32 event, const QuoEventOutline *outline)
 {
   gboolean is_message = outline->kind == QUO_EVENT_SEND || outline->kind == QUO_EVENT_DELIVER;
 
@@ -715,7 +715,7 @@ quo_rule_extend (QuoRule *self)
   memset (self->marks.bits + first, self->is_authored ? QUO_LEVEL_SUBJECT : 0, length - first);
   while (first < length)
     {
-      QuoOutline outlines[BATCH_EVENTS];
+      QuoEventOutline outlines[BATCH_EVENTS];
       guint n = MIN (length - first, BATCH_EVENTS);
 
       quo_trace_outline (self->marks.trace, &self->query, first, n, outlines);

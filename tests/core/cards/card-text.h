@@ -8,7 +8,7 @@
 /* "Sunday@6 s" has a timestamp, "x = 1/2" a term and "red<0" an origin; "?" marks what is
  * tentative and "!" a loser. */
 static inline void
-put_item (GString *out, const QuoItem *item)
+put_item (GString *out, const QuoCardItem *item)
 {
   g_string_append_printf (out, " %s%s%s", item->text, item->stamp != NULL ? "@" : "",
                           item->stamp != NULL ? item->stamp : "");
@@ -28,7 +28,7 @@ put_items (GString *out, const char *label, const QuoItems *items)
 }
 
 static inline void
-put_cells (GString *out, const QuoCells *cells)
+put_cells (GString *out, const QuoCardVector *cells)
 {
   for (guint i = 0; i < cells->n; i++)
     g_string_append_printf (out, "%s%" G_GINT64_FORMAT "%s", i == 0 ? " [" : " ", cells->at[i],

@@ -62,7 +62,7 @@ random_registers (guint n, guint n_clients, guint n_keys)
 }
 
 static inline gboolean
-keeps_constraints (QuoHistory *history, QuoModel model, const QuoOrder *order)
+keeps_constraints (QuoHistory *history, QuoModel model, const QuoOperationOrder *order)
 {
   const QuoOperations *o = quo_history_operations (history);
 
@@ -80,7 +80,7 @@ keeps_constraints (QuoHistory *history, QuoModel model, const QuoOrder *order)
 }
 
 static inline gboolean
-explains_results (QuoHistory *history, const QuoOrder *order)
+explains_results (QuoHistory *history, const QuoOperationOrder *order)
 {
   const QuoOperations *o = quo_history_operations (history);
   QuoValue state[QUO_PUZZLE_KEYS_MAX];
@@ -109,7 +109,7 @@ explains_results (QuoHistory *history, const QuoOrder *order)
 
 /* The permutation of @first with the number @nth. Returns FALSE after the last. */
 static inline gboolean
-nth_order (QuoOrder first, guint nth, QuoOrder *ret_order)
+nth_order (QuoOperationOrder first, guint nth, QuoOperationOrder *ret_order)
 {
   *ret_order = first;
   for (guint at = 0; at < first.n; at++)

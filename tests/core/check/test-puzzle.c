@@ -12,7 +12,7 @@ static gboolean
 try_all_orders (QuoHistory *history, QuoModel model, QuoPuzzle *puzzle)
 {
   const QuoOperations *o = quo_history_operations (history);
-  QuoOrder order, first = quo_puzzle_first_order (puzzle);
+  QuoOperationOrder order, first = quo_puzzle_first_order (puzzle);
   gboolean has_accepted = FALSE;
   QuoJudgement judgement;
   guint unknown = 0;
@@ -69,7 +69,7 @@ some_order_is_accepted_iff_the_model_holds (void)
             }
 
           gboolean holds = verdict->kind == QUO_VERDICT_HOLDS;
-          QuoOrder order = quo_puzzle_first_order (puzzle);
+          QuoOperationOrder order = quo_puzzle_first_order (puzzle);
 
           g_assert_cmpint (try_all_orders (history, model, puzzle), ==, holds);
           counts[model][holds]++;
@@ -148,7 +148,7 @@ a_renumbered_process_does_not_follow_its_predecessor (void)
   g_autoptr (QuoHistory) history
     = history_read ("test", edn, strlen (edn), &(QuoReadingOptions){ 0 }, NULL);
   g_autoptr (QuoPuzzle) puzzle = quo_puzzle_new (history, QUO_MODEL_LINEARIZABLE, NULL);
-  QuoOrder order = quo_puzzle_first_order (puzzle);
+  QuoOperationOrder order = quo_puzzle_first_order (puzzle);
   QuoJudgement judgement;
 
   g_assert_false (quo_puzzle_judge (puzzle, &order, &judgement));
@@ -180,7 +180,7 @@ generate_exercise (GRand *chance)
 }
 
 static gboolean
-is_allowed_but_wrong (QuoHistory *history, const QuoOrder *order)
+is_allowed_but_wrong (QuoHistory *history, const QuoOperationOrder *order)
 {
   return keeps_constraints (history, QUO_MODEL_SEQUENTIAL, order)
          && !explains_results (history, order);
@@ -197,8 +197,8 @@ an_exercise_opens_unsolved_if_it_can (void)
       g_autoptr (GString) text = generate_exercise (chance);
       g_autoptr (QuoHistory) history = quo_classroom_read ("test", text, NULL, NULL);
       g_autoptr (QuoPuzzle) puzzle = quo_puzzle_new (history, QUO_MODEL_SEQUENTIAL, NULL);
-      QuoOrder order, first = quo_puzzle_first_order (puzzle);
-      QuoOrder opening = quo_puzzle_opening_order (puzzle);
+      QuoOperationOrder order, first = quo_puzzle_first_order (puzzle);
+      QuoOperationOrder opening = quo_puzzle_opening_order (puzzle);
       gboolean can_be_wrong = FALSE;
 
       for (guint nth = 0; nth_order (first, nth, &order); nth++)
@@ -220,7 +220,7 @@ an_exercise_begins_column_by_column (void)
   g_autoptr (GString) text = g_string_new ("P1: R(x)2 R(x)1\nP2: W(x)1 W(x)2");
   g_autoptr (QuoHistory) history = quo_classroom_read ("test", text, NULL, NULL);
   g_autoptr (QuoPuzzle) puzzle = quo_puzzle_new (history, QUO_MODEL_SEQUENTIAL, NULL);
-  QuoOrder order = quo_puzzle_opening_order (puzzle);
+  QuoOperationOrder order = quo_puzzle_opening_order (puzzle);
 
   for (guint i = 0; i < G_N_ELEMENTS (expected); i++)
     {

@@ -54,21 +54,21 @@ x_at (const Game *game, guint at)
 static void
 assert_sound (const Game *game)
 {
-  const QuoOrder *order = quo_board_order (game->board);
+  const QuoOperationOrder *order = quo_board_order (game->board);
 
   g_assert_true (keeps_constraints (game->history, game->model, order));
   for (guint at = 1; at < order->n; at++)
     g_assert_cmpfloat (x_at (game, at) - x_at (game, at - 1), >=, 2.99);
 }
 
-static QuoOrder
+static QuoOperationOrder
 random_allowed_order (const Game *game)
 {
-  QuoOrder order = *quo_board_order (game->board);
+  QuoOperationOrder order = *quo_board_order (game->board);
 
   for (guint i = 0; i < 400; i++)
     {
-      QuoOrder tried = order;
+      QuoOperationOrder tried = order;
 
       quo_order_move (&tried, order.operations[g_test_rand_int_range (0, (int) order.n)],
                       (guint) g_test_rand_int_range (0, (int) order.n));
@@ -95,7 +95,7 @@ drag_to (const Game *game, guint32 operation, double x)
 static void
 put_after (const Game *game, guint32 operation, guint32 previous, gboolean has_pointer)
 {
-  const QuoOrder *order = quo_board_order (game->board);
+  const QuoOperationOrder *order = quo_board_order (game->board);
   gboolean is_first = previous == QUO_NO_OPERATION;
 
   if (has_pointer)
@@ -120,11 +120,11 @@ every_allowed_order_is_reachable (gconstpointer has_pointer)
   for (guint round = 0; round < 300; round++)
     {
       g_auto (Game) game = game_new (round, 2 + round % 15, 1 + round / 2 % 8);
-      const QuoOrder *order = quo_board_order (game.board);
+      const QuoOperationOrder *order = quo_board_order (game.board);
 
       for (guint nth = 0; nth < 4; nth++)
         {
-          QuoOrder goal = random_allowed_order (&game);
+          QuoOperationOrder goal = random_allowed_order (&game);
 
           for (guint pass = 0; memcmp (&goal, order, sizeof goal) != 0; pass++)
             {
@@ -149,7 +149,7 @@ hints_lead_to_an_order_or_the_claim_is_proved (void)
   for (guint round = 0; round < 1000; round++)
     {
       g_auto (Game) game = game_new (round, 3 + round % 14, 2 + round % 7);
-      const QuoOrder *order = quo_board_order (game.board);
+      const QuoOperationOrder *order = quo_board_order (game.board);
       g_autoptr (QuoScene) scene = quo_scene_new (metrics);
       g_autofree char *claim = quo_board_claim_none (game.board);
       gboolean is_refuted = quo_board_state (game.board) == QUO_BOARD_REFUTED;

@@ -15,7 +15,7 @@ suggestion_after (const QuoStarter *starter, const char *path, const char *value
   g_assert_true (g_file_get_contents (file, &text, NULL, NULL));
 
   g_autoptr (QuoDocument) document = document_of (text);
-  QuoChain *chain = quo_chain_new (starter, document);
+  QuoStarterProgress *chain = quo_chain_new (starter, document);
   g_autoptr (QuoScenario) edited
     = quo_scenario_with_value (quo_document_scenario (document), path, value, NULL);
 

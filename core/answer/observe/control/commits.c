@@ -7,7 +7,7 @@
 #include "answer/observe/waits.h"
 #include "answer/observe/work.h"
 #include "contract/card-spec.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "sim/results/step-bounds.h"
 #include "trace/lookup.h"
 #include "trace/notes.h"
@@ -38,7 +38,7 @@ typedef struct
   gint64 id;
   gint64 retried;            /* an earlier transaction for the same operation, or 0 */
   guint32 begun, veto, call; /* events, or QUO_NO_EVENT */
-  QuoProspect prospect;
+  QuoWorkStatus work_status;
   gboolean has_lost_coordinator; /* and is decided without it */
   Part parts[];
 } Transaction;
@@ -62,7 +62,7 @@ typedef struct
   gboolean has_forgotten_lock;
   const Transaction *slowest; /* with @longest, the result of add_longest_wait() */
   QuoTime longest;
-  QuoProspect worst; /* of the transactions that a running node is in doubt about */
+  QuoWorkStatus worst; /* of the transactions that a running node is in doubt about */
 } Commits;
 
 static Transaction *
@@ -488,7 +488,7 @@ add_request (QuoSurvey *c, const Transaction *t, const QuoFindingKind *kind, gui
 
   if (t->begun == QUO_NO_EVENT || t->call != QUO_NO_EVENT)
     return;
-  if (kind == &kind_open && t->prospect != QUO_PROSPECT_CLOSED)
+  if (kind == &kind_open && t->work_status != QUO_WORK_STATUS_CLOSED)
     request = (QuoRequest){ t->begun, QUO_NO_EVENT, QUO_CALL_PENDING };
   else if (kind == &kind_open)
     request.service = QUO_CALL_REFUSED;
@@ -555,11 +555,11 @@ report (Commits *self, Transaction *t)
     work.since = begun;
   if (waiting->len > 0 || (kind == &kind_open && is_in_progress (self, t)))
     work.closed = QUO_TIME_NEVER;
-  t->prospect = quo_survey_report (c, work);
+  t->work_status = quo_survey_report (c, work);
   if (c->stopped_work != NULL)
     report_stopped (c, t);
   if (waiting->len > 0)
-    self->worst = MAX (self->worst, t->prospect);
+    self->worst = MAX (self->worst, t->work_status);
   /* The first decision ends the wait, even if another node contradicts it later. */
   if (kind == &quo_kind_mixed_decisions)
     decision = MIN (find_decision (self, t, QUO_MEANS_COMMITTED),
@@ -572,7 +572,7 @@ static gboolean
 is_decided_during (Commits *self, const Transaction *t, const QuoFaultSpan *crash)
 {
   QuoSurvey *c = self->control;
-  gboolean will_decide = t->prospect == QUO_PROSPECT_SETTLING && crash->end == QUO_NO_EVENT;
+  gboolean will_decide = t->work_status == QUO_WORK_STATUS_SETTLING && crash->end == QUO_NO_EVENT;
   guint n_deciders = 0;
 
   for (guint node = 0; node < c->n_nodes; node++)
@@ -635,10 +635,10 @@ wait_of (Commits *self, const Transaction *t, guint node, gboolean is_open)
     return was_held_up (c, &t->parts[node]) ? t->parts[node].blocked : -1;
 
   QuoWork work = { QUO_WORK_TRANSACTION, .number = t->id };
-  gboolean is_released = c->recovery != NULL && t->prospect >= QUO_PROSPECT_OVERDUE
+  gboolean is_released = c->recovery != NULL && t->work_status >= QUO_WORK_STATUS_OVERDUE
                          && !quo_survey_is_blocked (c, &work, node);
 
-  if (t->prospect < self->worst || is_released)
+  if (t->work_status < self->worst || is_released)
     return -1;
   return quo_control_turn (c, node, c->last).life == QUO_LIFE_UP
            ? c->end - waits_since (self, t, node)

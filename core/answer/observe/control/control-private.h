@@ -3,7 +3,7 @@
 
 /* The finders of commits, sagas, elections, failure detectors, locks and unserved clients. */
 
-#include "answer/observe/prospects.h"
+#include "answer/observe/work-status.h"
 #include "base/map.h"
 
 G_BEGIN_DECLS
@@ -14,10 +14,11 @@ typedef struct
   guint32 first, last; /* events */
   gint64 subject;
   QuoTime duration;
-} QuoWait;
+} QuoFinishedWait;
 
-void quo_control_keep_longer (QuoSurvey *self, QuoWait *longest, QuoWait wait);
-QuoFinding *quo_control_add_wait (QuoSurvey *self, const QuoFindingKind *kind, const QuoWait *wait);
+void quo_control_keep_longer (QuoSurvey *self, QuoFinishedWait *longest, QuoFinishedWait wait);
+QuoFinding *
+quo_control_add_wait (QuoSurvey *self, const QuoFindingKind *kind, const QuoFinishedWait *wait);
 
 /* A node's role from an event on. The role of a node that is down means nothing. */
 typedef struct
@@ -28,12 +29,12 @@ typedef struct
   QuoLife life;
   gint64 epoch;
   QuoTime time;
-} QuoTurn;
+} QuoRoleTransition;
 
 const char *quo_control_names (QuoSurvey *self, const QuoFinding *finding);
 const char *quo_control_title (QuoSurvey *self);
 const char *quo_control_tally (QuoSurvey *self, const char *list, const char *label, guint n);
-QuoTurn quo_control_turn (QuoSurvey *self, guint node, guint32 event);
+QuoRoleTransition quo_control_turn (QuoSurvey *self, guint node, guint32 event);
 GArray *quo_control_turns (QuoSurvey *self);
 void quo_control_name_stop (QuoSurvey *self, QuoFinding *finding, guint32 event);
 char *
@@ -44,7 +45,7 @@ void quo_control_sagas (QuoSurvey *control);
 void quo_control_leaders (QuoSurvey *control);
 void quo_control_split_brain (QuoSurvey *control);
 void quo_control_operators (QuoSurvey *control);
-void quo_control_primaries (QuoSurvey *control, const QuoTurn *latest);
+void quo_control_primaries (QuoSurvey *control, const QuoRoleTransition *latest);
 void quo_control_choice (QuoSurvey *control);
 void quo_control_failures (QuoSurvey *control);
 void quo_control_lock (QuoSurvey *control);

@@ -34,10 +34,10 @@ quo_control_tally (QuoSurvey *self, const char *list, const char *label, guint n
   return n > 0 ? quo_survey_text (self, "%s, %u %s", list, n, label) : list;
 }
 
-static QuoTurn
+static QuoRoleTransition
 turn_of (QuoSurvey *self, guint node, QuoRoleSpan span)
 {
-  QuoTurn turn = { span.event, node, .life = span.life, .epoch = span.epoch };
+  QuoRoleTransition turn = { span.event, node, .life = span.life, .epoch = span.epoch };
 
   turn.time = quo_trace_time (self->trace, span.event);
   if (span.life != QUO_LIFE_DOWN && span.role >= 0)
@@ -46,7 +46,7 @@ turn_of (QuoSurvey *self, guint node, QuoRoleSpan span)
 }
 
 /* The state of @node just after @event. */
-QuoTurn
+QuoRoleTransition
 quo_control_turn (QuoSurvey *self, guint node, guint32 event)
 {
   return turn_of (self, node, quo_trace_index_span_at (self->index, node, event + 1));
@@ -55,7 +55,7 @@ quo_control_turn (QuoSurvey *self, guint node, guint32 event)
 static int
 compare_turns (gconstpointer a, gconstpointer b)
 {
-  const QuoTurn *x = a, *y = b;
+  const QuoRoleTransition *x = a, *y = b;
 
   return (x->event > y->event) - (x->event < y->event);
 }
@@ -64,7 +64,7 @@ compare_turns (gconstpointer a, gconstpointer b)
 GArray *
 quo_control_turns (QuoSurvey *self)
 {
-  GArray *turns = g_array_new (FALSE, FALSE, sizeof (QuoTurn));
+  GArray *turns = g_array_new (FALSE, FALSE, sizeof (QuoRoleTransition));
 
   for (guint node = 0, n; node < self->n_nodes; node++)
     {
@@ -72,7 +72,7 @@ quo_control_turns (QuoSurvey *self)
 
       for (guint i = 0; i < n; i++)
         {
-          QuoTurn turn = turn_of (self, node, spans[i]);
+          QuoRoleTransition turn = turn_of (self, node, spans[i]);
 
           g_array_append_val (turns, turn);
         }
@@ -82,7 +82,7 @@ quo_control_turns (QuoSurvey *self)
 }
 
 void
-quo_control_keep_longer (QuoSurvey *self, QuoWait *longest, QuoWait wait)
+quo_control_keep_longer (QuoSurvey *self, QuoFinishedWait *longest, QuoFinishedWait wait)
 {
   wait.duration
     = quo_trace_time (self->trace, wait.last) - quo_trace_time (self->trace, wait.first);
@@ -92,7 +92,7 @@ quo_control_keep_longer (QuoSurvey *self, QuoWait *longest, QuoWait wait)
 
 /* A long wait is harm although it has ended. Returns NULL for one that a normal recovery explains. */
 QuoFinding *
-quo_control_add_wait (QuoSurvey *self, const QuoFindingKind *kind, const QuoWait *wait)
+quo_control_add_wait (QuoSurvey *self, const QuoFindingKind *kind, const QuoFinishedWait *wait)
 {
   if (wait->duration <= self->bound)
     return NULL;

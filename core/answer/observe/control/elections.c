@@ -63,7 +63,7 @@ list_candidacies (QuoSurvey *c, guint32 first, guint32 end)
 static gboolean
 has_led (const ElectionSearch *self, guint node, gint64 term)
 {
-  quo_each (const QuoTurn, turn, self->turns)
+  quo_each (const QuoRoleTransition, turn, self->turns)
     if (turn->meaning == QUO_MEANS_LEADER && turn->epoch == term
         && (node == QUO_ANYBODY || turn->node == node))
       return TRUE;

@@ -7,7 +7,7 @@
 #include "answer/observe/control/control-private.h"
 
 #include "contract/work-meaning.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/notes.h"
 
 /* Up to this many failures get a finding each. */
@@ -21,7 +21,7 @@ typedef struct
   guint32 event;
   guint node, peer;
   gboolean is_harm;
-  QuoProspect prospect;
+  QuoWorkStatus work_status;
   gboolean is_verdict;
   guint32 withdrawn; /* an event, or 0 */
 } Mistake;
@@ -203,12 +203,12 @@ report_mistake (QuoSurvey *c, Mistake *mistake)
   g_array_append_val (nodes, mistake->node);
   if (mistake->withdrawn != 0)
     work.closed = quo_trace_time (c->trace, mistake->withdrawn);
-  mistake->prospect = quo_survey_report (c, work);
-  mistake->is_harm |= mistake->prospect >= QUO_PROSPECT_OVERDUE;
+  mistake->work_status = quo_survey_report (c, work);
+  mistake->is_harm |= mistake->work_status >= QUO_WORK_STATUS_OVERDUE;
 }
 
 /* A member's failure is open work until a node has a verdict on it, which may be an earlier one. */
-static QuoProspect
+static QuoWorkStatus
 report_failure (Detector *self, const QuoFaultSpan *fault)
 {
   QuoSurvey *c = self->control;
@@ -222,17 +222,17 @@ report_failure (Detector *self, const QuoFaultSpan *fault)
                    detection > 0 ? quo_trace_time (c->trace, detection) : fault->to };
 
   if (quo_control_turn (c, fault->node, fault->begin - 1).meaning == QUO_MEANS_ABSENT)
-    return QUO_PROSPECT_CLOSED;
+    return QUO_WORK_STATUS_CLOSED;
   if (work.closed != QUO_TIME_NEVER)
     return quo_survey_report (c, work);
   for (guint i = 0; i < c->n_nodes; i++)
     {
       if (quo_map_contains (&self->verdicts, quo_map_pair (i, fault->node)))
-        return QUO_PROSPECT_CLOSED;
+        return QUO_WORK_STATUS_CLOSED;
       if (is_member (c, i))
         g_array_append_val (nodes, i);
     }
-  return nodes->len > 0 ? quo_survey_report (c, work) : QUO_PROSPECT_CLOSED;
+  return nodes->len > 0 ? quo_survey_report (c, work) : QUO_WORK_STATUS_CLOSED;
 }
 
 /* Returns a node that considered the victim of @fault failed beforehand, or QUO_ANYBODY. */
@@ -251,7 +251,7 @@ find_earlier_verdict (Detector *self, const QuoFaultSpan *fault)
 }
 
 static void
-add_failure (Detector *self, const QuoFaultSpan *fault, QuoProspect prospect)
+add_failure (Detector *self, const QuoFaultSpan *fault, QuoWorkStatus work_status)
 {
   QuoSurvey *c = self->control;
   guint32 event = (guint32) quo_map_get (&self->detections, fault->begin);
@@ -276,8 +276,8 @@ add_failure (Detector *self, const QuoFaultSpan *fault, QuoProspect prospect)
                               _ ("%s stopped at %s, when %s already considered it failed"), name,
                               time, quo_survey_node (c, observer));
       /* A detector may be slow by design. */
-      if (prospect == QUO_PROSPECT_STUCK)
-        quo_survey_judge (c, finding, prospect);
+      if (work_status == QUO_WORK_STATUS_STUCK)
+        quo_survey_judge (c, finding, work_status);
       return;
     }
   finding->duration = finding->time - fault->from;
@@ -324,8 +324,8 @@ add_mistake (Detector *self, const Mistake *first)
     quo_finding_describe (finding, finding->title,
                           _ ("%s, but no node was wrongly declared failed"), finding->sentence);
   quo_finding_add_node (finding, first->node);
-  if (first->is_harm && first->prospect == QUO_PROSPECT_STUCK)
-    quo_survey_judge (c, finding, first->prospect);
+  if (first->is_harm && first->work_status == QUO_WORK_STATUS_STUCK)
+    quo_survey_judge (c, finding, first->work_status);
 }
 
 /* Reports the node with the most mistakes of the worst kind. */
@@ -366,11 +366,11 @@ add_failures (Detector *self, gboolean are_detected)
         && (are_detected || faults[i]->kind == QUO_FAULT_CRASH || faults[i]->end == QUO_NO_EVENT)
         && quo_map_contains (&self->detections, faults[i]->begin) == are_detected)
       {
-        QuoProspect prospect = report_failure (self, faults[i]);
+        QuoWorkStatus work_status = report_failure (self, faults[i]);
 
         if (n_listed++ < LISTED_MAX
-            || (prospect == QUO_PROSPECT_STUCK && !self->control->has_stuck_finding))
-          add_failure (self, faults[i], prospect);
+            || (work_status == QUO_WORK_STATUS_STUCK && !self->control->has_stuck_finding))
+          add_failure (self, faults[i], work_status);
       }
 }
 

@@ -12,7 +12,7 @@
 #include "answer/observe/work.h"
 #include "answer/vacancies.h"
 #include "monitor/monitor.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/consensus.h"
 #include "trace/fault-log.h"
 
@@ -26,27 +26,28 @@ static const QuoFindingKind kind_chosen = { "chosen", QUO_CLASS_PURPOSE };
 
 typedef struct
 {
-  QuoTurn turn; /* in which it took the role or resumed, but with its present epoch */
+  QuoRoleTransition turn; /* in which it took the role or resumed, but with its present epoch */
   gboolean is_deposed;
 } Claim;
 
 typedef struct
 {
   GArray *claims;
-  QuoTurn leader; /* the latest; its node is QUO_ANYBODY before the first */
-  QuoTurn former; /* the one before it */
-  guint32 lost;   /* the event in which the latest vacancy began, or the leader was replaced */
+  QuoRoleTransition leader; /* the latest; its node is QUO_ANYBODY before the first */
+  QuoRoleTransition former; /* the one before it */
+  guint32 lost; /* the event in which the latest vacancy began, or the leader was replaced */
   gboolean is_vacant;
-  QuoTime vacancy; /* in all, since the first election */
-  QuoWait longest; /* vacancy, whose subject is the leader before it */
+  QuoTime vacancy;         /* in all, since the first election */
+  QuoFinishedWait longest; /* vacancy, whose subject is the leader before it */
   guint n_changes;
   gboolean has_overlap;
-  QuoTurn rivals[2]; /* the first two leaders of one epoch; the same node if there are none */
-  QuoWork rivalry;   /* has the leaders of the highest epoch; open while there are several */
+  QuoRoleTransition
+    rivals[2];     /* the first two leaders of one epoch; the same node if there are none */
+  QuoWork rivalry; /* has the leaders of the highest epoch; open while there are several */
 } Leaders;
 
 /* A cluster without a leader that has a quorum has open work, even if no node is running. */
-static QuoProspect
+static QuoWorkStatus
 report (QuoSurvey *c, guint32 since, QuoTime closed)
 {
   return quo_survey_report (c,
@@ -55,7 +56,7 @@ report (QuoSurvey *c, guint32 since, QuoTime closed)
 }
 
 static void
-update_claims (Leaders *self, const QuoTurn *turn)
+update_claims (Leaders *self, const QuoRoleTransition *turn)
 {
   gboolean leads = turn->meaning == QUO_MEANS_LEADER && turn->life == QUO_LIFE_UP;
   guint i = 0;
@@ -92,7 +93,7 @@ follow_rivalry (Leaders *self, QuoSurvey *c, QuoTime now)
 }
 
 static void
-count_vacancy (Leaders *self, QuoSurvey *c, QuoVacancy vacancy)
+count_vacancy (Leaders *self, QuoSurvey *c, QuoLeaderlessPeriod vacancy)
 {
   QuoTime length
     = quo_trace_time (c->trace, vacancy.regained) - quo_trace_time (c->trace, vacancy.lost);
@@ -106,9 +107,9 @@ count_vacancy (Leaders *self, QuoSurvey *c, QuoVacancy vacancy)
 
 /* Finds the leader after all the turns of one instant, of which @turn is the last that matters. */
 static void
-settle (Leaders *self, QuoSurvey *c, const QuoTurn *turn)
+settle (Leaders *self, QuoSurvey *c, const QuoRoleTransition *turn)
 {
-  const QuoTurn *best = NULL;
+  const QuoRoleTransition *best = NULL;
 
   quo_each (const Claim, claim, self->claims)
     {
@@ -133,9 +134,9 @@ settle (Leaders *self, QuoSurvey *c, const QuoTurn *turn)
   self->is_vacant = best == NULL;
   if (best == NULL)
     return;
-  count_vacancy (self, c, (QuoVacancy){ self->lost, turn->event, best->node });
+  count_vacancy (self, c, (QuoLeaderlessPeriod){ self->lost, turn->event, best->node });
   quo_control_keep_longer (c, &self->longest,
-                           (QuoWait){ self->lost, turn->event, self->leader.node });
+                           (QuoFinishedWait){ self->lost, turn->event, self->leader.node });
   report (c, self->lost, turn->time);
   self->n_changes += self->leader.node != QUO_ANYBODY && self->leader.node != best->node;
   self->former = self->leader;
@@ -225,8 +226,8 @@ add_no_leader (Leaders *self, QuoSurvey *c)
 {
   QuoTime wait = c->end - quo_trace_time (c->trace, self->lost);
   QuoFinding *finding = quo_survey_add (c, &quo_kind_no_leader, FALSE, self->lost);
-  QuoProspect prospect = report (c, self->lost, QUO_TIME_NEVER);
-  gboolean is_harm = quo_survey_judge (c, finding, prospect);
+  QuoWorkStatus work_status = report (c, self->lost, QUO_TIME_NEVER);
+  gboolean is_harm = quo_survey_judge (c, finding, work_status);
 
   finding->duration = wait;
   quo_finding_describe (finding, _ ("No leader"),
@@ -236,7 +237,7 @@ add_no_leader (Leaders *self, QuoSurvey *c)
                         quo_control_title (c),
                         quo_survey_time (c,
                                          self->leader.node == QUO_ANYBODY ? wait : finding->time));
-  if (prospect == QUO_PROSPECT_STUCK && wait <= c->bound && is_elected_later (c))
+  if (work_status == QUO_WORK_STATUS_STUCK && wait <= c->bound && is_elected_later (c))
     quo_finding_describe (finding, finding->title, "%s",
                           _ ("If the run continues, the cluster does not keep a leader"));
   if (is_harm)
@@ -251,7 +252,7 @@ add_no_leader (Leaders *self, QuoSurvey *c)
 }
 
 static void
-add_outage (QuoSurvey *c, const QuoWait *wait)
+add_outage (QuoSurvey *c, const QuoFinishedWait *wait)
 {
   QuoFinding *finding = quo_control_add_wait (c, &quo_kind_was_without_leader, wait);
 
@@ -348,7 +349,7 @@ find_quorum_loss (QuoSurvey *c, guint leader, guint32 event, guint8 *is_reached)
 
 /* Reports the last repair that gave the leader its quorum back. */
 static void
-report_regained_quorum (QuoSurvey *c, const QuoTurn *leader, guint8 *is_reached)
+report_regained_quorum (QuoSurvey *c, const QuoRoleTransition *leader, guint8 *is_reached)
 {
   guint32 since = QUO_NO_EVENT, repair = leader->event;
   guint n;
@@ -371,7 +372,7 @@ report_regained_quorum (QuoSurvey *c, const QuoTurn *leader, guint8 *is_reached)
 }
 
 static void
-add_no_quorum (QuoSurvey *c, const QuoTurn *turn)
+add_no_quorum (QuoSurvey *c, const QuoRoleTransition *turn)
 {
   g_autofree guint8 *is_reached = g_new0 (guint8, c->n_nodes);
   guint leader = turn->node;
@@ -398,7 +399,7 @@ add_no_quorum (QuoSurvey *c, const QuoTurn *turn)
 }
 
 static QuoFinding *
-add_two_leaders (QuoSurvey *c, guint32 event, QuoTurn one, QuoTurn other)
+add_two_leaders (QuoSurvey *c, guint32 event, QuoRoleTransition one, QuoRoleTransition other)
 {
   QuoFinding *finding = quo_survey_add (c, &quo_kind_two_leaders, TRUE, event);
 
@@ -480,7 +481,8 @@ add_rivals (Leaders *self, QuoSurvey *c)
 static void
 report_open_rivalry (Leaders *self, QuoSurvey *c)
 {
-  if (self->rivalry.nodes->len <= 1 || quo_survey_report (c, self->rivalry) != QUO_PROSPECT_STUCK)
+  if (self->rivalry.nodes->len <= 1
+      || quo_survey_report (c, self->rivalry) != QUO_WORK_STATUS_STUCK)
     return;
   quo_each (const QuoFinding, finding, c->findings)
     c->has_stuck_finding |= finding->kind == &quo_kind_two_leaders;
@@ -495,9 +497,9 @@ quo_control_leaders (QuoSurvey *control)
   Leaders self
     = { claims, .leader.node = QUO_ANYBODY, .is_vacant = TRUE,
         .rivalry = { QUO_WORK_LEADER, NULL, QUO_LEADER_RIVALRY, highest, 0, QUO_TIME_NEVER } };
-  const QuoTurn *changed = NULL;
+  const QuoRoleTransition *changed = NULL;
 
-  quo_each (const QuoTurn, turn, turns)
+  quo_each (const QuoRoleTransition, turn, turns)
     {
       guint n = claims->len;
 
@@ -540,13 +542,13 @@ quo_control_leaders (QuoSurvey *control)
   quo_control_operators (control);
 }
 
-static QuoTurn
+static QuoRoleTransition
 find_first_proposal (QuoSurvey *c)
 {
   g_autoptr (GArray) turns = quo_control_turns (c);
-  QuoTurn first = { QUO_NO_EVENT, .time = c->end };
+  QuoRoleTransition first = { QUO_NO_EVENT, .time = c->end };
 
-  quo_each (const QuoTurn, turn, turns)
+  quo_each (const QuoRoleTransition, turn, turns)
     if (turn->meaning == QUO_MEANS_CANDIDATE && turn->event < first.event)
       first = *turn;
   return first;
@@ -555,7 +557,7 @@ find_first_proposal (QuoSurvey *c)
 static void
 add_no_choice (QuoSurvey *c)
 {
-  QuoTurn first = find_first_proposal (c);
+  QuoRoleTransition first = find_first_proposal (c);
   QuoFinding *finding = quo_survey_add (c, &quo_kind_no_choice, FALSE, first.event);
   QuoWork work = { QUO_WORK_CHOICE, .since = first.time, .closed = QUO_TIME_NEVER };
 

@@ -6,7 +6,7 @@
 
 #include "answer/observe/work.h"
 #include "contract/conditions.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 
 static const QuoFindingKind kind_granted = { "lock-granted", QUO_CLASS_PURPOSE };
 static const QuoFindingKind kind_uncontended = { "lock-contention", QUO_CLASS_DETAIL };
@@ -20,7 +20,7 @@ is_fenced (QuoSurvey *c)
 }
 
 static void
-add_two_holders (QuoSurvey *c, const QuoTurn *states, const QuoTurn *second)
+add_two_holders (QuoSurvey *c, const QuoRoleTransition *states, const QuoRoleTransition *second)
 {
   QuoFinding *finding = quo_survey_add (c, &quo_kind_two_holders, !is_fenced (c), second->event);
   guint node = 0;
@@ -48,13 +48,13 @@ add_two_holders (QuoSurvey *c, const QuoTurn *states, const QuoTurn *second)
 }
 
 /* A worker has open work while it waits for the lock, and while it is in its critical section. */
-static QuoProspect
-report (QuoSurvey *c, const QuoTurn *state, QuoTime closed)
+static QuoWorkStatus
+report (QuoSurvey *c, const QuoRoleTransition *state, QuoTime closed)
 {
   gboolean is_held = state->meaning == QUO_MEANS_LOCK_HELD;
 
   if (!is_held && state->meaning != QUO_MEANS_LOCK_WANTED)
-    return QUO_PROSPECT_CLOSED;
+    return QUO_WORK_STATUS_CLOSED;
 
   g_autoptr (GArray) nodes = g_array_new (FALSE, FALSE, sizeof (guint));
   char buffer[32];
@@ -68,25 +68,25 @@ report (QuoSurvey *c, const QuoTurn *state, QuoTime closed)
 
 /* Reports the running workers that wait. Returns whether one has waited long enough to mention. */
 static gboolean
-add_starved (QuoSurvey *c, const QuoTurn *states)
+add_starved (QuoSurvey *c, const QuoRoleTransition *states)
 {
-  QuoProspect worst = QUO_PROSPECT_CLOSED;
-  QuoTurn wanted = { .time = c->end };
+  QuoWorkStatus worst = QUO_WORK_STATUS_CLOSED;
+  QuoRoleTransition wanted = { .time = c->end };
 
   for (guint i = 0; i < c->n_nodes; i++)
     {
       if (!quo_sim_is_running (c->sim, i))
         continue;
 
-      QuoProspect prospect = report (c, &states[i], QUO_TIME_NEVER);
+      QuoWorkStatus work_status = report (c, &states[i], QUO_TIME_NEVER);
 
       if (states[i].meaning != QUO_MEANS_LOCK_WANTED)
         continue;
-      if (prospect > worst || (prospect == worst && states[i].time < wanted.time))
+      if (work_status > worst || (work_status == worst && states[i].time < wanted.time))
         wanted = states[i];
-      worst = MAX (worst, prospect);
+      worst = MAX (worst, work_status);
     }
-  if (worst < QUO_PROSPECT_OVERDUE && c->end - wanted.time <= MIN (c->timeouts, QUO_SECOND))
+  if (worst < QUO_WORK_STATUS_OVERDUE && c->end - wanted.time <= MIN (c->timeouts, QUO_SECOND))
     return FALSE;
 
   QuoFinding *finding = quo_survey_add (c, &quo_kind_starved, FALSE, wanted.event);
@@ -104,14 +104,14 @@ void
 quo_control_lock (QuoSurvey *control)
 {
   g_autoptr (GArray) turns = quo_control_turns (control);
-  g_autofree QuoTurn *states = g_new0 (QuoTurn, control->n_nodes);
+  g_autofree QuoRoleTransition *states = g_new0 (QuoRoleTransition, control->n_nodes);
   g_autofree gboolean *has_held = g_new0 (gboolean, control->n_nodes);
   int counts[QUO_N_MEANINGS] = { 0 };
   guint n_grants = 0, n_overlaps = 0;
   guint32 first = QUO_NO_EVENT;
   gboolean is_contended = FALSE;
 
-  quo_each (const QuoTurn, turn, turns)
+  quo_each (const QuoRoleTransition, turn, turns)
     {
       if (turn->meaning == states[turn->node].meaning)
         continue;

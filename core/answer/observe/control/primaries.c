@@ -4,19 +4,19 @@
 
 #include "answer/observe/control/control-private.h"
 
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/fault-log.h"
 
 /* Sets @ret_follows for @leader and the nodes that would accept its entries when the run ends.
  * Returns whether it also reaches a node in a later epoch. */
 static gboolean
-mark_followers (QuoSurvey *c, const QuoTurn *leader, guint8 *ret_follows)
+mark_followers (QuoSurvey *c, const QuoRoleTransition *leader, guint8 *ret_follows)
 {
   gboolean reaches_later_epoch = FALSE;
 
   for (guint i = 0; i < c->n_nodes; i++)
     {
-      QuoTurn peer = quo_control_turn (c, i, c->last);
+      QuoRoleTransition peer = quo_control_turn (c, i, c->last);
       gboolean is_reached = peer.life == QUO_LIFE_UP
                             && quo_trace_cut_at (c->index, leader->node, i, c->last) == NULL
                             && quo_trace_cut_at (c->index, i, leader->node, c->last) == NULL;
@@ -30,7 +30,7 @@ mark_followers (QuoSurvey *c, const QuoTurn *leader, guint8 *ret_follows)
 }
 
 static gboolean
-would_acknowledge (QuoSurvey *c, const QuoTurn *turn)
+would_acknowledge (QuoSurvey *c, const QuoRoleTransition *turn)
 {
   if (turn->meaning != QUO_MEANS_LEADER || turn->life != QUO_LIFE_UP)
     return FALSE;
@@ -46,13 +46,13 @@ would_acknowledge (QuoSurvey *c, const QuoTurn *turn)
 
 /* @latest: the turn in which the latest leader took over */
 void
-quo_control_primaries (QuoSurvey *control, const QuoTurn *latest)
+quo_control_primaries (QuoSurvey *control, const QuoRoleTransition *latest)
 {
   g_autoptr (GArray) nodes = g_array_new (FALSE, FALSE, sizeof (guint));
 
   for (guint i = 0; i < control->n_nodes; i++)
     {
-      QuoTurn turn = quo_control_turn (control, i, control->last);
+      QuoRoleTransition turn = quo_control_turn (control, i, control->last);
 
       if (would_acknowledge (control, &turn))
         g_array_append_val (nodes, i);

@@ -24,13 +24,13 @@ is_unfinished (const Saga *saga)
 }
 
 static void
-move (QuoSurvey *c, QuoTable *sagas, QuoWait *longest, gint64 id, Saga next)
+move (QuoSurvey *c, QuoTable *sagas, QuoFinishedWait *longest, gint64 id, Saga next)
 {
   const Saga *saga = (const Saga *) quo_table_get (sagas, id);
 
   if (saga != NULL && is_unfinished (saga))
     quo_control_keep_longer (c, longest,
-                             (QuoWait){ (guint32) saga->event, (guint32) next.event, id });
+                             (QuoFinishedWait){ (guint32) saga->event, (guint32) next.event, id });
   next.begun = saga != NULL ? saga->begun : next.event;
   next.is_forced = saga != NULL && saga->is_forced;
   if (saga != NULL && saga->state == QUO_MEANS_BEGUN && next.state == QUO_MEANS_COMPENSATING)
@@ -40,7 +40,7 @@ move (QuoSurvey *c, QuoTable *sagas, QuoWait *longest, gint64 id, Saga next)
 }
 
 static void
-follow (QuoSurvey *c, QuoTable *sagas, QuoWait *longest, guint32 event, int field)
+follow (QuoSurvey *c, QuoTable *sagas, QuoFinishedWait *longest, guint32 event, int field)
 {
   QuoChangeReader reader;
   QuoChange change;
@@ -64,7 +64,7 @@ follow (QuoSurvey *c, QuoTable *sagas, QuoWait *longest, guint32 event, int fiel
 }
 
 /* The services keep the effects of an unfinished saga, even if its orchestrator is down. */
-static QuoProspect
+static QuoWorkStatus
 report (QuoSurvey *c, gint64 id, const Saga *saga)
 {
   QuoTime moved = quo_trace_time (c->trace, (guint32) saga->event);
@@ -84,7 +84,7 @@ report (QuoSurvey *c, gint64 id, const Saga *saga)
 }
 
 static void
-add_stuck (QuoSurvey *c, gint64 id, const Saga *saga, QuoProspect prospect)
+add_stuck (QuoSurvey *c, gint64 id, const Saga *saga, QuoWorkStatus work_status)
 {
   QuoFinding *finding = quo_survey_add (c, &quo_kind_saga_stuck, TRUE, (guint32) saga->event);
   guint node = quo_trace_node (c->trace, finding->event);
@@ -96,16 +96,16 @@ add_stuck (QuoSurvey *c, gint64 id, const Saga *saga, QuoProspect prospect)
                           : _ ("Saga %u has made no progress since %s"),
                         (guint) id, quo_survey_time (c, finding->time));
   /* The continuation shows when the saga ends, but not whether it stalls on the way. */
-  if (prospect == QUO_PROSPECT_OVERDUE && c->end - finding->time <= c->bound)
+  if (work_status == QUO_WORK_STATUS_OVERDUE && c->end - finding->time <= c->bound)
     quo_finding_describe (finding, _ ("Slow saga"),
                           _ ("Saga %u takes more than %s, and finishes only if the run continues"),
                           (guint) id, quo_survey_time (c, c->bound));
-  if (!quo_survey_judge (c, finding, prospect))
+  if (!quo_survey_judge (c, finding, work_status))
     g_array_set_size (c->findings, c->findings->len - 1);
 }
 
 static void
-add_delayed (QuoSurvey *c, const QuoWait *wait)
+add_delayed (QuoSurvey *c, const QuoFinishedWait *wait)
 {
   QuoFinding *finding = quo_control_add_wait (c, &quo_kind_saga_was_stuck, wait);
   guint node = quo_trace_node (c->trace, wait->first);
@@ -127,21 +127,21 @@ quo_control_sagas (QuoSurvey *control)
   guint n, counts[QUO_N_MEANINGS] = { 0 };
   guint32 shown = QUO_NO_EVENT; /* the first compensation, or else the first saga */
   gint64 id, oldest_id = 0;
-  QuoWait longest = { 0 };
-  QuoProspect worst = QUO_PROSPECT_CLOSED;
+  QuoFinishedWait longest = { 0 };
+  QuoWorkStatus worst = QUO_WORK_STATUS_CLOSED;
 
   quo_each_record (i, control->index)
     follow (control, sagas, &longest, i, field);
   for (n = 0; n < quo_table_n_rows (sagas); n++)
     {
       const Saga *saga = (const Saga *) quo_table_nth (sagas, n, &id);
-      QuoProspect prospect = report (control, id, saga);
+      QuoWorkStatus work_status = report (control, id, saga);
 
       if (counts[saga->state]++ == 0 && (n == 0 || saga->state == QUO_MEANS_COMPENSATED))
         shown = (guint32) saga->event;
-      if (prospect > worst)
+      if (work_status > worst)
         {
-          worst = prospect;
+          worst = work_status;
           oldest = *saga;
           oldest_id = id;
         }

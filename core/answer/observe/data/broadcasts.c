@@ -6,7 +6,7 @@
 #include "answer/observe/data/data-private.h"
 
 #include "base/map.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/notes.h"
 
 #define HOLDS_MAX 32
@@ -134,12 +134,12 @@ follow_note (Group *self, const QuoNote *note, guint32 event)
 }
 
 static void
-add_undelivered (QuoSurvey *self, const Message *message, GArray *nodes, QuoProspect prospect)
+add_undelivered (QuoSurvey *self, const Message *message, GArray *nodes, QuoWorkStatus work_status)
 {
   QuoFinding *finding = quo_survey_add (self, &quo_kind_undelivered, FALSE, message->event);
 
   g_array_append_vals (finding->nodes, nodes->data, nodes->len);
-  quo_survey_judge (self, finding, prospect);
+  quo_survey_judge (self, finding, work_status);
   quo_finding_describe (
     finding, _ ("Not delivered"),
     _ ("The message %s, broadcast at %s, is still undelivered at %s when the run ends"),
@@ -147,7 +147,7 @@ add_undelivered (QuoSurvey *self, const Message *message, GArray *nodes, QuoPros
     quo_survey_nodes (self, nodes));
 }
 
-static QuoProspect
+static QuoWorkStatus
 report (QuoSurvey *self, const Message *message, GArray *lacking)
 {
   QuoWork work = { QUO_WORK_BROADCAST,
@@ -185,12 +185,12 @@ conclude (Group *self, GArray *running)
   QuoSurvey *survey = self->survey;
   g_autoptr (GArray) lacking = g_array_new (FALSE, FALSE, sizeof (guint));
   gboolean is_reordered = FALSE;
-  g_auto (QuoOutlook) outlook = { NULL };
-  QuoProspect worst = QUO_PROSPECT_CLOSED;
+  g_auto (QuoPendingEvents) pending_events = { NULL };
+  QuoWorkStatus worst = QUO_WORK_STATUS_CLOSED;
   const Message *undelivered = NULL;
   guint n = 0;
 
-  quo_outlook_init (&outlook, survey->sim);
+  quo_pending_events_init (&pending_events, survey->sim);
   quo_each_pointer (const Message, message, self->sent)
     {
       is_reordered |= find_lacking (message, running, lacking);
@@ -198,11 +198,11 @@ conclude (Group *self, GArray *running)
       if (lacking->len == running->len && !quo_sim_is_running (survey->sim, message->origin))
         continue;
 
-      QuoProspect prospect = report (survey, message, lacking);
+      QuoWorkStatus work_status = report (survey, message, lacking);
 
-      if (prospect > worst)
+      if (work_status > worst)
         undelivered = message;
-      worst = MAX (worst, prospect);
+      worst = MAX (worst, work_status);
       n++;
     }
   if (undelivered != NULL)
@@ -212,7 +212,7 @@ conclude (Group *self, GArray *running)
       return;
     }
   /* An entry of a log is delivered only once it is on disk. */
-  if (n == 0 || outlook.has_work || quo_sim_n_violations (survey->sim) > 0)
+  if (n == 0 || pending_events.has_work || quo_sim_n_violations (survey->sim) > 0)
     return;
 
   QuoFinding *finding = quo_survey_add (survey, &kind_delivered, FALSE, self->last_delivery);

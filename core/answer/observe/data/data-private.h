@@ -3,7 +3,7 @@
 
 /* What became of a run's data: replicas, caches, gossip, broadcasts, clocks and snapshots. */
 
-#include "answer/observe/prospects.h"
+#include "answer/observe/work-status.h"
 
 G_BEGIN_DECLS
 

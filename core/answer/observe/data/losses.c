@@ -4,13 +4,13 @@
 
 #include "answer/observe/data/data-private.h"
 
-#include "answer/observe/prospects.h"
+#include "answer/observe/work-status.h"
 #include "answer/observe/work.h"
 #include "base/each.h"
 #include "base/map.h"
 #include "cards/values.h"
 #include "run/blame-timestamp.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/notes.h"
 
 /* At most this many changes of a key are searched for a copy of a write. */
@@ -196,7 +196,7 @@ add_stranded (QuoSurvey *self, const QuoTraceCall *write, GArray *running)
   QuoWork work
     = { QUO_WORK_REPLICAS, key, QUO_REPLICAS_STRANDED, running, write->ended, QUO_TIME_NEVER };
 
-  if (quo_survey_report (self, work) != QUO_PROSPECT_STUCK || self->has_stuck_finding)
+  if (quo_survey_report (self, work) != QUO_WORK_STATUS_STUCK || self->has_stuck_finding)
     return;
 
   QuoFinding *finding = quo_survey_add (self, &quo_kind_no_convergence, TRUE, write->end);

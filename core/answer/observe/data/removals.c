@@ -7,7 +7,7 @@
 
 #include "base/each.h"
 #include "cards/values.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 
 /* So many of the removals that precede a crash are examined. */
 #define REMOVALS_MAX 64

@@ -6,7 +6,7 @@
 
 #include "answer/observe/checks.h"
 #include "run/verdict-stores.h"
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 
 /* Bounds on the values in a sentence and the copies in a finding. */
 #define LISTED_MAX 3
@@ -42,7 +42,7 @@ list_behind (QuoSurvey *self, const QuoFinalKey *key)
   return behind;
 }
 
-static QuoProspect
+static QuoWorkStatus
 report (QuoSurvey *self, const QuoFinalKey *key, gboolean is_open)
 {
   g_autoptr (GArray) behind = is_open && self->work != NULL ? list_behind (self, key) : NULL;
@@ -180,7 +180,7 @@ describe_divergence (QuoSurvey *self, QuoFinding *finding, const QuoFinalKey *ke
 }
 
 static void
-add_divergence (QuoSurvey *self, const QuoFinalKey *key, guint n_keys, QuoProspect prospect)
+add_divergence (QuoSurvey *self, const QuoFinalKey *key, guint n_keys, QuoWorkStatus work_status)
 {
   g_autoptr (GArray) copies = quo_monitor_final_copies (self->monitor, key->key);
   QuoFinding *finding = add_key (self, &quo_kind_no_convergence, key, copies);
@@ -189,8 +189,9 @@ add_divergence (QuoSurvey *self, const QuoFinalKey *key, guint n_keys, QuoProspe
   finding->time = key->diverged;
 
   /* A scenario may expect an old copy in order to show that quorums hide it. */
-  gboolean may_be_hidden = prospect == QUO_PROSPECT_UNTESTED && !self->semantics->has_lone_reads;
-  gboolean is_harm = !may_be_hidden && quo_survey_judge (self, finding, prospect);
+  gboolean may_be_hidden
+    = work_status == QUO_WORK_STATUS_UNTESTED && !self->semantics->has_lone_reads;
+  gboolean is_harm = !may_be_hidden && quo_survey_judge (self, finding, work_status);
 
   if (!is_harm)
     finding->kind = &kind_unsettled;
@@ -202,7 +203,7 @@ add_divergence (QuoSurvey *self, const QuoFinalKey *key, guint n_keys, QuoProspe
                             list, n_keys);
   if (is_harm)
     describe_divergence (self, finding, key, list);
-  else if (prospect == QUO_PROSPECT_UNSEEN)
+  else if (work_status == QUO_WORK_STATUS_UNSEEN)
     quo_finding_describe (finding, _ ("Replica behind"),
                           _ ("New reads of key %s agree, although its replicas differ: %s"),
                           finding->key, list);
@@ -284,11 +285,11 @@ add_wrong_value (QuoSurvey *self, const QuoFinalKey *key, gboolean is_lagging)
       is_open |= replicas[copy->node].n_missing > 0 && !replicas[copy->node].is_over;
     }
 
-  QuoProspect prospect = report (self, key, is_lagging);
+  QuoWorkStatus work_status = report (self, key, is_lagging);
 
   if (self->recovery != NULL)
-    is_open = prospect == QUO_PROSPECT_SETTLING;
-  self->has_stuck_finding |= prospect == QUO_PROSPECT_STUCK;
+    is_open = work_status == QUO_WORK_STATUS_SETTLING;
+  self->has_stuck_finding |= work_status == QUO_WORK_STATUS_STUCK;
   finding->standing = is_open ? QUO_STANDING_OUTCOME : QUO_STANDING_HARM;
 
   /* An update that a crashed or partitioned replica still has is stuck, and not lost. */
@@ -334,7 +335,7 @@ add_final_state (QuoSurvey *self)
   const QuoFinalKey *worst = NULL, *last = NULL;
   gboolean is_lagging = FALSE;
   gint64 wrong = find_wrong_key (self, keys, &is_lagging);
-  QuoProspect worst_prospect = QUO_PROSPECT_CLOSED;
+  QuoWorkStatus worst_work_status = QUO_WORK_STATUS_CLOSED;
   guint n_divergent = 0;
 
   quo_each (const QuoFinalKey, key, keys)
@@ -348,19 +349,19 @@ add_final_state (QuoSurvey *self)
       if (key->state < QUO_KEY_UNEQUAL)
         continue;
 
-      QuoProspect prospect = report (self, key, TRUE);
+      QuoWorkStatus work_status = report (self, key, TRUE);
 
       /* Under constant writes, copies may differ all the time although each one keeps up. */
-      if (prospect == QUO_PROSPECT_OVERDUE && !key->is_overdue)
-        prospect = QUO_PROSPECT_UNTESTED;
-      if (worst == NULL || prospect > worst_prospect
-          || (prospect == worst_prospect && key->diverged < worst->diverged))
+      if (work_status == QUO_WORK_STATUS_OVERDUE && !key->is_overdue)
+        work_status = QUO_WORK_STATUS_UNTESTED;
+      if (worst == NULL || work_status > worst_work_status
+          || (work_status == worst_work_status && key->diverged < worst->diverged))
         worst = key;
-      worst_prospect = MAX (worst_prospect, prospect);
+      worst_work_status = MAX (worst_work_status, work_status);
       n_divergent++;
     }
   if (worst != NULL)
-    add_divergence (self, worst, n_divergent, worst_prospect);
+    add_divergence (self, worst, n_divergent, worst_work_status);
   else if (wrong < 0 && last != NULL && last->since > 0 && self->n_nodes > 1)
     add_convergence (self, last, keys);
 }

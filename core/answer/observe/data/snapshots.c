@@ -5,7 +5,7 @@
 
 #include "answer/observe/data/data-private.h"
 
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 #include "trace/notes.h"
 
 #include <inttypes.h>
@@ -100,11 +100,12 @@ add_unfinished (QuoSurvey *self, gint64 number, const gint64 *done)
         g_array_append_val (waiting, i);
     }
 
-  QuoProspect prospect = waiting->len > 0 ? quo_survey_report (self, work) : QUO_PROSPECT_CLOSED;
+  QuoWorkStatus work_status
+    = waiting->len > 0 ? quo_survey_report (self, work) : QUO_WORK_STATUS_CLOSED;
 
-  quo_survey_judge (self, finding, prospect);
+  quo_survey_judge (self, finding, work_status);
   quo_finding_describe (finding, _ ("Snapshot unfinished"),
-                        prospect == QUO_PROSPECT_STUCK
+                        work_status == QUO_WORK_STATUS_STUCK
                           ? _ ("Snapshot %" PRId64 " began at %s, and %s cannot finish it")
                           : _ ("Snapshot %" PRId64
                                " began at %s, and the run ended before %s finished it"),

@@ -76,7 +76,7 @@ is_down (QuoBeatState *beat, guint node)
 static gboolean
 match_item (QuoWriters *writers, QuoChip *chip, const QuoItems *items, const QuoPalette *terms)
 {
-  for (const QuoItem *item = items->at; item < items->at + items->n; item++)
+  for (const QuoCardItem *item = items->at; item < items->at + items->n; item++)
     {
       if (g_strcmp0 (item->value, chip->text) != 0 && g_strcmp0 (item->text, chip->text) != 0)
         continue;

@@ -203,7 +203,7 @@ make_value (const QuoValueWording *wording, QuoStoredKind kind, const char *key,
 }
 
 static const char *
-describe_version (const QuoValueWording *wording, const QuoItem *item, gboolean is_sibling)
+describe_version (const QuoValueWording *wording, const QuoCardItem *item, gboolean is_sibling)
 {
   if (wording->shows_stamps && item->stamp != NULL)
     return item->time == 0 ? item->stamp
@@ -214,7 +214,7 @@ describe_version (const QuoValueWording *wording, const QuoItem *item, gboolean 
 }
 
 static const char *
-text_of (const QuoItem *item)
+text_of (const QuoCardItem *item)
 {
   return item->value != NULL && *item->value != '\0' ? item->value : item->text;
 }

@@ -256,7 +256,7 @@ quo_track_is_restated (const QuoTrack *self, guint32 event)
 
 /* Whether the @delivery makes its node store @item at once, as the only value of its key. */
 static gboolean
-stores_item (const QuoChips *chips, guint32 delivery, const QuoItem *item)
+stores_item (const QuoChips *chips, guint32 delivery, const QuoCardItem *item)
 {
   guint32 end = find_instant (chips->trace, delivery).end;
 

@@ -61,7 +61,7 @@ quo_version_tints_free (QuoVersionTints *self)
 }
 
 static char *
-name_item (const QuoItem *item)
+name_item (const QuoCardItem *item)
 {
   return g_strdup_printf ("%d %u %s%s", item->origin, (guint) strlen (item->key), item->key,
                           item->value);
@@ -142,7 +142,7 @@ quo_version_tints_of_update (QuoVersionTints *self, const QuoUpdate *update)
 
 /* Returns a neutral tint if no node has stored @item. */
 guint
-quo_version_tints_of_item (QuoVersionTints *self, const QuoItem *item)
+quo_version_tints_of_item (QuoVersionTints *self, const QuoCardItem *item)
 {
   g_autofree char *name = name_item (item);
 

@@ -12,11 +12,11 @@ G_BEGIN_DECLS
 typedef struct _QuoVersionTints QuoVersionTints;
 
 /* Returns the tint that the writer of @item would give it, which may be neutral. */
-typedef guint (*QuoWriterTintFunc) (gpointer data, const QuoItem *item);
+typedef guint (*QuoWriterTintFunc) (gpointer data, const QuoCardItem *item);
 
 QuoVersionTints *quo_version_tints_new (QuoRun *run, QuoWriterTintFunc writer_tint, gpointer data);
 void quo_version_tints_free (QuoVersionTints *self);
 guint quo_version_tints_of_update (QuoVersionTints *self, const QuoUpdate *update);
-guint quo_version_tints_of_item (QuoVersionTints *self, const QuoItem *item);
+guint quo_version_tints_of_item (QuoVersionTints *self, const QuoCardItem *item);
 
 G_END_DECLS

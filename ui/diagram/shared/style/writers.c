@@ -26,7 +26,7 @@ typedef struct
   guint n_recent;
 } KeyTints;
 
-static guint find_own_tint (gpointer data, const QuoItem *item);
+static guint find_own_tint (gpointer data, const QuoCardItem *item);
 
 static void
 key_tints_free (gpointer data)
@@ -183,7 +183,7 @@ find_client_tint (QuoWriters *self, const char *key, const char *value)
 
 /* Returns the tint of the client that wrote @item, or in a run without clients that of the node. */
 static guint
-find_own_tint (gpointer data, const QuoItem *item)
+find_own_tint (gpointer data, const QuoCardItem *item)
 {
   QuoWriters *self = data;
 
@@ -204,8 +204,8 @@ quo_writers_text_tint (QuoWriters *self, const char *key, const char *value)
 {
   g_return_val_if_fail (self != NULL && key != NULL && value != NULL, QUO_TINT_NEUTRAL);
 
-  return quo_writers_item_tint (self,
-                                &(QuoItem){ .key = key, .value = value, .origin = QUO_NO_NODE });
+  return quo_writers_item_tint (self, &(QuoCardItem){
+                                        .key = key, .value = value, .origin = QUO_NO_NODE });
 }
 
 /**
@@ -246,7 +246,7 @@ quo_writers_history_tint (QuoWriters *self, QuoValue key, QuoValue value)
 
 /* Returns the tint of the version that @item shows, or else that of its writer. */
 guint
-quo_writers_item_tint (QuoWriters *self, const QuoItem *item)
+quo_writers_item_tint (QuoWriters *self, const QuoCardItem *item)
 {
   guint tint
     = self->versions != NULL ? quo_version_tints_of_item (self->versions, item) : QUO_TINT_NEUTRAL;

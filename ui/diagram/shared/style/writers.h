@@ -23,7 +23,7 @@ guint quo_writers_client_tint (QuoWriters *self, guint client);
 guint quo_writers_text_tint (QuoWriters *self, const char *key, const char *value);
 guint quo_writers_trace_tint (QuoWriters *self, gint64 key, gint64 value);
 guint quo_writers_history_tint (QuoWriters *self, QuoValue key, QuoValue value);
-guint quo_writers_item_tint (QuoWriters *self, const QuoItem *item);
+guint quo_writers_item_tint (QuoWriters *self, const QuoCardItem *item);
 guint quo_writers_update_tint (QuoWriters *self, const QuoUpdate *update);
 guint quo_writers_call_tint (QuoWriters *self, const QuoTraceCall *call);
 guint quo_writers_flight_tint (QuoWriters *self, const QuoFlight *flight);

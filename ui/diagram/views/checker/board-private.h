@@ -72,7 +72,7 @@ struct _QuoBoard
   double scale; /* px per ns; 0: time is not to scale */
 
   /* The order decides; the points always run from left to right in it. */
-  QuoOrder order;
+  QuoOperationOrder order;
   double x[QUO_PUZZLE_OPERATIONS_MAX];
   double rest[QUO_PUZZLE_OPERATIONS_MAX]; /* before the current drag */
   guint32 selected;

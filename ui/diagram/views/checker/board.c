@@ -171,7 +171,7 @@ quo_board_puzzle (QuoBoard *self)
   return self->puzzle;
 }
 
-const QuoOrder *
+const QuoOperationOrder *
 quo_board_order (QuoBoard *self)
 {
   return &self->order;
@@ -235,7 +235,7 @@ quo_board_select (QuoBoard *self, guint32 operation)
 
 /* A proof stays valid whatever is moved, but a new order must be checked again. */
 static void
-note_change (QuoBoard *self, const QuoOrder *old)
+note_change (QuoBoard *self, const QuoOperationOrder *old)
 {
   if (self->state == QUO_BOARD_SOLVED && memcmp (old, &self->order, sizeof *old) != 0)
     self->state = QUO_BOARD_OPEN;
@@ -261,7 +261,7 @@ find_range (QuoBoard *self, guint32 i, double *ret_low, double *ret_high)
 static void
 place (QuoBoard *self, guint32 i, double x)
 {
-  QuoOrder old = self->order;
+  QuoOperationOrder old = self->order;
   double low, high;
   guint position = 0;
 
@@ -370,7 +370,7 @@ gboolean
 quo_board_toggle (QuoBoard *self)
 {
   QUO_IN_RUN_LANGUAGE (self->run);
-  QuoOrder old = self->order;
+  QuoOperationOrder old = self->order;
   guint32 i = self->selected;
 
   if (i == QUO_NO_OPERATION || quo_puzzle_placing (self->puzzle, i) != QUO_PLACING_OPTIONAL)
@@ -435,7 +435,11 @@ quo_board_claim_none (QuoBoard *self)
 
 /* The room for the point of @i between its neighbours in @order. */
 static void
-find_room (QuoBoard *self, const QuoOrder *order, guint32 i, double *ret_low, double *ret_high)
+find_room (QuoBoard *self,
+           const QuoOperationOrder *order,
+           guint32 i,
+           double *ret_low,
+           double *ret_high)
 {
   guint at = quo_order_find (order, i);
 
@@ -445,7 +449,7 @@ find_room (QuoBoard *self, const QuoOrder *order, guint32 i, double *ret_low, do
 }
 
 static void
-take_order (QuoBoard *self, const QuoOrder *order, guint32 moved)
+take_order (QuoBoard *self, const QuoOperationOrder *order, guint32 moved)
 {
   double low, high;
 
@@ -459,7 +463,7 @@ take_order (QuoBoard *self, const QuoOrder *order, guint32 moved)
 
 /* Looks for one change that makes @order fit, and takes the one with the most room. */
 static guint32
-find_last_move (QuoBoard *self, QuoOrder *order)
+find_last_move (QuoBoard *self, QuoOperationOrder *order)
 {
   guint32 best = QUO_NO_OPERATION;
   double most = -G_MAXDOUBLE, low, high;
@@ -468,7 +472,7 @@ find_last_move (QuoBoard *self, QuoOrder *order)
   for (guint from = 0; from < order->n; from++)
     for (guint to = 0; to < order->n; to++)
       {
-        QuoOrder tried = self->order;
+        QuoOperationOrder tried = self->order;
         guint32 i = tried.operations[from];
 
         tried.is_left_out[i] = from == to && !tried.is_left_out[i];
@@ -497,7 +501,7 @@ quo_board_hint (QuoBoard *self)
 {
   QUO_IN_RUN_LANGUAGE (self->run);
   const QuoVerdict *verdict = quo_puzzle_verdict (self->puzzle);
-  QuoOrder order = self->order;
+  QuoOperationOrder order = self->order;
   QuoJudgement judgement;
 
   if (quo_puzzle_judge (self->puzzle, &order, &judgement))

@@ -27,7 +27,7 @@ void quo_board_resize (QuoBoard *self, double width, double height);
 void quo_board_draw (QuoBoard *self, QuoScene *scene);
 
 QuoPuzzle *quo_board_puzzle (QuoBoard *self);
-const QuoOrder *quo_board_order (QuoBoard *self);
+const QuoOperationOrder *quo_board_order (QuoBoard *self);
 QuoBoardState quo_board_state (QuoBoard *self);
 QuoPoint quo_board_point (QuoBoard *self, guint32 operation);
 guint32 quo_board_pick (QuoBoard *self, double x, double y);

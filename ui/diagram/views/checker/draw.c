@@ -497,7 +497,7 @@ quo_board_draw (QuoBoard *self, QuoScene *scene)
   QUO_IN_RUN_LANGUAGE (self->run);
 
   Drawing drawing = { .board = self, .scene = scene };
-  const QuoOrder *order = &self->order;
+  const QuoOperationOrder *order = &self->order;
 
   quo_puzzle_judge (self->puzzle, order, &drawing.judgement);
   if (self->state == QUO_BOARD_REFUTED)

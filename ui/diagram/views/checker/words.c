@@ -78,7 +78,7 @@ quo_board_tell_wrong (QuoBoard *self, guint32 operation, QuoValue found)
 char *
 quo_board_tell_place (QuoBoard *self, guint32 operation, int direction)
 {
-  const QuoOrder *order = &self->order;
+  const QuoOperationOrder *order = &self->order;
   g_autofree char *name = quo_board_name (self, operation);
   int at = (int) quo_order_find (order, operation) - direction;
 

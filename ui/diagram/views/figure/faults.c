@@ -195,7 +195,7 @@ add_vacancies (QuoFigureRow *self)
   const QuoFigureContent *figure = self->figure;
   const GArray *vacancies = quo_run_vacancies (figure->story->run);
 
-  quo_each (const QuoVacancy, vacancy, vacancies)
+  quo_each (const QuoLeaderlessPeriod, vacancy, vacancies)
     {
       if (vacancy->lost < self->first || vacancy->regained >= self->end)
         continue;

@@ -54,7 +54,7 @@ find_call (QuoDeck *self, const Trip *trip, QuoTraceCall *ret_call)
 }
 
 static void
-add_cargo_item (QuoDeck *self, const Trip *trip, QuoItem item, double size, QuoPhrase *phrase)
+add_cargo_item (QuoDeck *self, const Trip *trip, QuoCardItem item, double size, QuoPhrase *phrase)
 {
   const QuoCargo *cargo = &trip->cargo;
   gboolean is_personal = MAX (trip->send.node, trip->send.to) >= self->n_nodes;
@@ -79,7 +79,7 @@ add_cargo_item (QuoDeck *self, const Trip *trip, QuoItem item, double size, QuoP
       || (find_call (self, trip, &call) && call.kind == QUO_OP_TRANSACTION))
     item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
 
-  QuoPiece *piece = quo_deck_add_value (self, phrase, &item, size);
+  QuoPhraseItem *piece = quo_deck_add_value (self, phrase, &item, size);
 
   /* An increment has the tint of its client, although the sum has none. */
   if (piece->chip.tint == 0 && find_call (self, trip, &call)

@@ -192,7 +192,7 @@ read_log (QuoDeck *self, const QuoItems *log, double unit, QuoPhrase *phrase)
   else if (log->n == 0)
     quo_phrase_add (phrase, QUO_CHIP_MUTED, C_ ("log", "empty"), unit);
 
-  const QuoItem *shown[QUO_ITEMS_MAX];
+  const QuoCardItem *shown[QUO_ITEMS_MAX];
   guint n = 0;
 
   for (guint i = 0; i < log->n; i++)
@@ -221,7 +221,7 @@ read_header_value (QuoDeck *self, guint node, double unit, QuoPhrase *phrase)
   if (datum.values.n != 1)
     return;
 
-  QuoPiece *piece = quo_deck_add_value (self, phrase, &datum.values.at[0], unit);
+  QuoPhraseItem *piece = quo_deck_add_value (self, phrase, &datum.values.at[0], unit);
 
   piece->chip.stamp = NULL;
   piece->chip.text = quo_deck_printf (self, "%s = %s",
@@ -321,7 +321,8 @@ quo_deck_wrap_row (QuoDeck *self, QuoFace *face, QuoFaceRow *row, double room)
   memmove (row + 1, row, (gsize) (face->rows + face->n_rows++ - row) * sizeof *row);
   row[1].is_continued = TRUE;
   row[1].phrase.n = n - row->phrase.n;
-  memcpy (row[1].phrase.at, row->phrase.at + row->phrase.n, row[1].phrase.n * sizeof (QuoPiece));
+  memcpy (row[1].phrase.at, row->phrase.at + row->phrase.n,
+          row[1].phrase.n * sizeof (QuoPhraseItem));
 }
 
 /* Returns the height of a card's rows, in ordinary rows. */
@@ -359,7 +360,7 @@ hash_row (guint node, const char *label)
 }
 
 static gpointer
-hash_piece (guint row, const QuoPiece *piece)
+hash_piece (guint row, const QuoPhraseItem *piece)
 {
   guint hash = row * 131 + piece->icon * 2 + (guint) piece->chip.is_dashed;
 
@@ -378,12 +379,12 @@ typedef struct
 static Former *
 list_replaceable (const QuoFaceRow *row)
 {
-  const QuoPiece *last = &row->phrase.at[MAX (row->phrase.n, 1) - 1];
+  const QuoPhraseItem *last = &row->phrase.at[MAX (row->phrase.n, 1) - 1];
   g_autoptr (GString) text = g_string_new (NULL);
 
   if (row->part == QUO_CARD_LOG && row->phrase.n > 0 && last->chip.kind == QUO_CHIP_CELL)
     g_string_assign (text, last->chip.text);
-  for (const QuoPiece *piece = row->phrase.at;
+  for (const QuoPhraseItem *piece = row->phrase.at;
        row->part == QUO_CARD_VALUE && piece < row->phrase.at + row->phrase.n; piece++)
     {
       if (piece->chip.kind != QUO_CHIP_VALUE)
@@ -422,8 +423,8 @@ strike_entry (QuoDeck *self, QuoPhrase *phrase, const Former *was, double room)
 
   if (i == phrase->n || phrase->n == G_N_ELEMENTS (phrase->at))
     return;
-  memmove (&struck.at[i + 1], &struck.at[i], (struck.n++ - i) * sizeof (QuoPiece));
-  struck.at[i] = (QuoPiece){
+  memmove (&struck.at[i + 1], &struck.at[i], (struck.n++ - i) * sizeof (QuoPhraseItem));
+  struck.at[i] = (QuoPhraseItem){
     .chip = { .kind = QUO_CHIP_MUTED, .text = was->text, .size = self->seating.unit },
     .icon = QUO_ICON_STRUCK,
   };
@@ -433,7 +434,7 @@ strike_entry (QuoDeck *self, QuoPhrase *phrase, const Former *was, double room)
       return;
     }
 
-  QuoPiece *entry = &phrase->at[i];
+  QuoPhraseItem *entry = &phrase->at[i];
 
   if (entry->index == NULL)
     return;
@@ -483,7 +484,7 @@ mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double 
   const char *was = former != NULL ? former->text : NULL;
   double size = quo_deck_small (self);
 
-  for (QuoPiece *piece = phrase->at; piece < phrase->at + phrase->n; piece++)
+  for (QuoPhraseItem *piece = phrase->at; piece < phrase->at + phrase->n; piece++)
     piece->is_new = (row->part & READINGS) == 0 && piece->chip.kind < QUO_CHIP_TEXT
                     && !g_hash_table_contains (self->before, hash_piece (hash, piece));
   if (row->part == QUO_CARD_LOG && was != NULL)
@@ -492,7 +493,7 @@ mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double 
       || strcmp (was, phrase->at[0].chip.text) == 0)
     return;
 
-  QuoPiece value = phrase->at[0];
+  QuoPhraseItem value = phrase->at[0];
   gboolean has_header = face->status.n == 0 && (face->n_rows == 1 || self->keys->len == 1);
 
   phrase->n = 0;
@@ -514,7 +515,7 @@ static void
 abridge_log (QuoDeck *self, QuoPhrase *phrase, double room)
 {
   while (phrase->n > 1 && quo_phrase_width (phrase, self->network->metrics) > room + 0.5)
-    memmove (phrase->at, phrase->at + 1, --phrase->n * sizeof (QuoPiece));
+    memmove (phrase->at, phrase->at + 1, --phrase->n * sizeof (QuoPhraseItem));
 }
 
 static void
@@ -526,7 +527,7 @@ fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
   double width = quo_phrase_width (phrase, metrics);
 
   /* The card itself has shortened a value of this length. */
-  for (const QuoPiece *piece = phrase->at; piece < phrase->at + phrase->n; piece++)
+  for (const QuoPhraseItem *piece = phrase->at; piece < phrase->at + phrase->n; piece++)
     if (piece->chip.text != NULL && g_utf8_strlen (piece->chip.text, -1) >= QUO_SHOWN_VALUE)
       quo_network_omit (self->frame, _ ("There is no room for all the data of some nodes."));
   if (width <= room)
@@ -547,7 +548,7 @@ fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
 }
 
 /* Returns the first piece of a timer, or the end of @phrase. */
-static const QuoPiece *
+static const QuoPhraseItem *
 find_timer (const QuoPhrase *phrase)
 {
   guint n = 0;
@@ -596,7 +597,7 @@ describe (QuoDeck *self, guint node, const QuoFace *face)
       g_string_append_printf (text, "%s%s%s", separator, row->label,
                               row->part == QUO_CARD_VALUE ? " =" : ":");
       separator = ", ";
-      for (const QuoPiece *piece = row->phrase.at; piece < find_timer (&row->phrase); piece++)
+      for (const QuoPhraseItem *piece = row->phrase.at; piece < find_timer (&row->phrase); piece++)
         {
           if (piece->chip.text != NULL || piece->icon == QUO_ICON_LOCK)
             g_string_append (g_string_append_c (text, ' '),
@@ -630,7 +631,7 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
   if (status->n == 0 || (status->n == 1 && room < 1.8 * unit))
     return;
 
-  QuoPiece *words = &status->at[status->n - 1];
+  QuoPhraseItem *words = &status->at[status->n - 1];
   const QuoPalette *palette = self->frame->palette;
   QuoNodeState state = quo_network_state (self->frame, node);
   gboolean has_initial_role

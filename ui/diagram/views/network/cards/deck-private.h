@@ -51,13 +51,13 @@ typedef struct
   const char *index; /* of a log entry, written above its command and term; or NULL */
   gboolean is_value;
   gboolean is_new; /* it has appeared or changed during the step */
-} QuoPiece;
+} QuoPhraseItem;
 
 /* Pieces from left to right. */
 typedef struct
 {
   guint n;
-  QuoPiece at[QUO_ITEMS_MAX + 4];
+  QuoPhraseItem at[QUO_ITEMS_MAX + 4];
   guint n_upper;        /* the pieces on the first line of a label that has two; otherwise 0 */
   gboolean is_sentence; /* its pieces follow the direction of its first word */
 } QuoPhrase;
@@ -306,7 +306,7 @@ void quo_deck_draw_bands (QuoDeck *self);
 void quo_deck_draw_merge (QuoDeck *self);
 
 /* people.c */
-guint32 quo_deck_find_write (QuoDeck *self, const QuoItem *item);
+guint32 quo_deck_find_write (QuoDeck *self, const QuoCardItem *item);
 gboolean quo_deck_judge (QuoDeck *self, guint32 invoke, QuoPhrase *phrase);
 void quo_deck_draw_person (QuoDeck *self, guint who);
 void quo_deck_label_person (QuoDeck *self, guint who);
@@ -314,17 +314,19 @@ void quo_deck_label_person (QuoDeck *self, guint who);
 /* phrase.c */
 const char *quo_deck_printf (QuoDeck *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void quo_phrase_clear (QuoPhrase *self);
-QuoPiece *quo_phrase_add (QuoPhrase *self, QuoChipKind kind, const char *text, double size);
-QuoPiece *quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size);
-QuoPiece *quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size);
-QuoPiece *quo_deck_add_entry (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size);
+QuoPhraseItem *quo_phrase_add (QuoPhrase *self, QuoChipKind kind, const char *text, double size);
+QuoPhraseItem *quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size);
+QuoPhraseItem *
+quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoCardItem *item, double size);
+QuoPhraseItem *
+quo_deck_add_entry (QuoDeck *self, QuoPhrase *phrase, const QuoCardItem *item, double size);
 void quo_deck_add_values (QuoDeck *self, QuoPhrase *phrase, const QuoItems *items, double size);
 void quo_deck_add_cells (QuoDeck *self,
                          QuoPhrase *phrase,
-                         const QuoCells *cells,
+                         const QuoCardVector *cells,
                          gboolean has_names,
                          double size);
-double quo_piece_width (const QuoPiece *piece, QuoMetrics *metrics);
+double quo_piece_width (const QuoPhraseItem *piece, QuoMetrics *metrics);
 double quo_phrase_width (const QuoPhrase *self, QuoMetrics *metrics);
 gboolean quo_phrase_drop (QuoPhrase *self);
 gboolean quo_phrase_fit (QuoPhrase *self, QuoMetrics *metrics, double room, gboolean keeps_end);

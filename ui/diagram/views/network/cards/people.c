@@ -42,7 +42,7 @@ count_newer (QuoDeck *self, const QuoTraceCall *read)
 
 /* Returns the latest operation that has written the value of @item, or QUO_NO_EVENT. */
 guint32
-quo_deck_find_write (QuoDeck *self, const QuoItem *item)
+quo_deck_find_write (QuoDeck *self, const QuoCardItem *item)
 {
   guint n = 0;
   const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n);
@@ -166,7 +166,7 @@ describe_outcome (QuoDeck *self, const QuoTraceCall *call, QuoPhrase *phrase)
       return;
     }
 
-  QuoItem item
+  QuoCardItem item
     = { .key = quo_trace_name (trace, call->key),
         .origin = QUO_NO_NODE,
         .value = quo_trace_name (trace, is_write || is_add ? call->argument : call->result) };

@@ -37,37 +37,38 @@ quo_phrase_clear (QuoPhrase *self)
 }
 
 /* In a full phrase, the piece replaces the last one. */
-QuoPiece *
+QuoPhraseItem *
 quo_phrase_add (QuoPhrase *self, QuoChipKind kind, const char *text, double size)
 {
   self->n = MIN (self->n + 1, G_N_ELEMENTS (self->at));
-  self->at[self->n - 1] = (QuoPiece){ .chip = { .kind = kind, .text = text, .size = size } };
+  self->at[self->n - 1] = (QuoPhraseItem){ .chip = { .kind = kind, .text = text, .size = size } };
   return &self->at[self->n - 1];
 }
 
-QuoPiece *
+QuoPhraseItem *
 quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size)
 {
-  QuoPiece *piece = quo_phrase_add (self, QUO_CHIP_TEXT, NULL, size);
+  QuoPhraseItem *piece = quo_phrase_add (self, QUO_CHIP_TEXT, NULL, size);
 
   piece->icon = icon;
   return piece;
 }
 
 static guint
-find_tint (QuoDeck *self, const QuoItem *item)
+find_tint (QuoDeck *self, const QuoCardItem *item)
 {
-  QuoItem known = { .key = item->key != NULL ? item->key : "",
-                    .value = item->value != NULL ? item->value : "",
-                    .origin = (guint) item->origin < self->n_nodes ? item->origin : QUO_NO_NODE };
+  QuoCardItem known
+    = { .key = item->key != NULL ? item->key : "",
+        .value = item->value != NULL ? item->value : "",
+        .origin = (guint) item->origin < self->n_nodes ? item->origin : QUO_NO_NODE };
 
   return quo_writers_item_tint (self->network->writers, &known);
 }
 
-QuoPiece *
-quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size)
+QuoPhraseItem *
+quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoCardItem *item, double size)
 {
-  QuoPiece *piece = quo_phrase_add (phrase, QUO_CHIP_VALUE, item->text, size);
+  QuoPhraseItem *piece = quo_phrase_add (phrase, QUO_CHIP_VALUE, item->text, size);
 
   piece->is_value = TRUE;
   piece->chip.tint = find_tint (self, item);
@@ -97,10 +98,10 @@ name_epoch (QuoDeck *self, gint64 epoch)
 }
 
 /* In a lesson with only one key, a write is just its value, as in the captions. */
-QuoPiece *
-quo_deck_add_entry (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size)
+QuoPhraseItem *
+quo_deck_add_entry (QuoDeck *self, QuoPhrase *phrase, const QuoCardItem *item, double size)
 {
-  QuoPiece *piece = quo_deck_add_value (self, phrase, item, size);
+  QuoPhraseItem *piece = quo_deck_add_value (self, phrase, item, size);
 
   piece->is_value = FALSE;
   piece->chip.kind = QUO_CHIP_CELL;
@@ -129,7 +130,7 @@ quo_deck_add_values (QuoDeck *self, QuoPhrase *phrase, const QuoItems *items, do
 void
 quo_deck_add_cells (QuoDeck *self,
                     QuoPhrase *phrase,
-                    const QuoCells *cells,
+                    const QuoCardVector *cells,
                     gboolean has_names,
                     double size)
 {
@@ -138,7 +139,7 @@ quo_deck_add_cells (QuoDeck *self,
   for (guint i = 0; i < cells->n; i++)
     {
       const char *count = quo_deck_printf (self, "%" G_GINT64_FORMAT, cells->at[i]);
-      QuoPiece *piece = quo_phrase_add (phrase, QUO_CHIP_CELL, count, size);
+      QuoPhraseItem *piece = quo_phrase_add (phrase, QUO_CHIP_CELL, count, size);
 
       piece->amount = i;
       if (!has_names || cells->n > 4)
@@ -164,7 +165,7 @@ entry_width (const QuoChip *chip, QuoMetrics *metrics)
 }
 
 double
-quo_piece_width (const QuoPiece *piece, QuoMetrics *metrics)
+quo_piece_width (const QuoPhraseItem *piece, QuoMetrics *metrics)
 {
   if (piece->index != NULL)
     return entry_width (&piece->chip, metrics);
@@ -190,7 +191,7 @@ shorten (QuoPhrase *self, QuoMetrics *metrics, double room, double least)
   for (guint round = 0; round < self->n; round++)
     {
       double excess = quo_phrase_width (self, metrics) - room;
-      QuoPiece *widest = &self->at[0];
+      QuoPhraseItem *widest = &self->at[0];
 
       for (guint i = 1; i < self->n; i++)
         if (quo_piece_width (&self->at[i], metrics) > quo_piece_width (widest, metrics))
@@ -223,7 +224,7 @@ quo_phrase_fit (QuoPhrase *self, QuoMetrics *metrics, double room, gboolean keep
   if (self->n == 0 || quo_phrase_width (self, metrics) <= room + 0.5)
     return TRUE;
 
-  QuoPiece more
+  QuoPhraseItem more
     = { .chip = { .kind = QUO_CHIP_MUTED, .text = "…", .size = self->at[0].chip.size } };
 
   for (guint n_cut = 0; self->n > (n_cut > 0 ? 2U : 1U); n_cut++)
@@ -233,7 +234,7 @@ quo_phrase_fit (QuoPhrase *self, QuoMetrics *metrics, double room, gboolean keep
       if (n_cut > 0)
         self->n--;
       if (n_cut > 0 && keeps_end)
-        memmove (self->at, self->at + 1, self->n * sizeof (QuoPiece));
+        memmove (self->at, self->at + 1, self->n * sizeof (QuoPhraseItem));
       self->at[keeps_end ? 0 : self->n - 1] = more;
       if (quo_phrase_width (self, metrics) <= room)
         return FALSE;
@@ -255,7 +256,7 @@ draw_vote (QuoScene *scene, QuoPen pen, QuoVote vote, QuoPoint at, double r)
 }
 
 static void
-draw_icon (const QuoPiece *piece, QuoScene *scene, QuoPoint at, float opacity)
+draw_icon (const QuoPhraseItem *piece, QuoScene *scene, QuoPoint at, float opacity)
 {
   double r = 0.55 * piece->chip.size, x = at.x, y = at.y;
   QuoPen pen = { .style = QUO_STYLE_TEXT, .width = (float) (r / 5), .opacity = opacity };
@@ -376,7 +377,7 @@ quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float op
 
   for (guint i = 0; i < self->n; i++)
     {
-      const QuoPiece *piece = &self->at[i];
+      const QuoPhraseItem *piece = &self->at[i];
       QuoChip chip = piece->chip;
       double width = quo_piece_width (piece, quo_scene_get_metrics (scene));
       double height = piece->index != NULL ? ENTRY_HEIGHT * chip.size : quo_chip_height (chip.size);

@@ -15,7 +15,7 @@ take_line (const QuoPhrase *self, guint nth)
 {
   QuoPhrase line = { nth == 0 ? self->n_upper : self->n - self->n_upper };
 
-  memcpy (line.at, &self->at[nth == 0 ? 0 : self->n_upper], line.n * sizeof (QuoPiece));
+  memcpy (line.at, &self->at[nth == 0 ? 0 : self->n_upper], line.n * sizeof (QuoPhraseItem));
   return line;
 }
 
@@ -31,7 +31,7 @@ reverse_line (const QuoPhrase *self)
 
 /* Both halves of such a piece would get the sign. */
 static gboolean
-has_sign (const QuoPiece *piece)
+has_sign (const QuoPhraseItem *piece)
 {
   return piece->chip.kind == QUO_CHIP_GOOD || piece->chip.kind == QUO_CHIP_BAD;
 }
@@ -54,7 +54,7 @@ quo_deck_break_phrase (QuoDeck *self, QuoPhrase *phrase)
         broken.n_upper = i + 1;
         if (*at == ' ' && !has_sign (&whole.at[i]))
           {
-            memcpy (&broken.at[i + 1], &whole.at[i], (broken.n++ - i) * sizeof (QuoPiece));
+            memcpy (&broken.at[i + 1], &whole.at[i], (broken.n++ - i) * sizeof (QuoPhraseItem));
             broken.at[i].chip.text = quo_deck_printf (self, "%.*s", (int) (at - text), text);
             broken.at[i].chip.stamp = NULL;
             broken.at[i + 1].chip.text = at + 1;

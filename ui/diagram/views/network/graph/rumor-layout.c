@@ -183,7 +183,7 @@ choose_places (QuoNetworkFrame *frame)
   if (network->is_placed)
     adapt_stored_places (frame, &self->shown);
   quo_rumor_find_forest (frame, &forest);
-  self->is_tangled = quo_forest_is_tangled (&forest, n, &self->shown);
+  self->is_tangled = quo_forest_has_crossings (&forest, n, &self->shown);
   self->is_arranged = self->is_tangled && !network->is_placed && frame->view->content.is_picture
                       && frame->view->content.staging == NULL && !frame->view->content.is_presented
                       && !frame->view->interaction.is_moving;

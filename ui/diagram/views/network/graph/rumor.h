@@ -106,9 +106,9 @@ QuoPoint quo_rumor_natural_size (const QuoNetworkView *network);
 void quo_rumor_fit (QuoNetworkFrame *frame);
 void quo_rumor_drag (QuoNetworkFrame *frame, guint node, QuoPoint to);
 
-/* tangles.c */
+/* crossings.c */
 void quo_rumor_find_forest (const QuoNetworkFrame *frame, QuoForest *ret_forest);
-gboolean quo_forest_is_tangled (const QuoForest *self, guint n, const QuoRumorPlaces *places);
+gboolean quo_forest_has_crossings (const QuoForest *self, guint n, const QuoRumorPlaces *places);
 
 /* Whether the nodes are discs that rumor-layout.c places, unless they are cards. */
 static inline gboolean

@@ -153,7 +153,7 @@ find_chip (QuoRing *self, const Trip *trip, QuoChip *ret_chip)
   if (items->n == 0 || trip->send.node >= self->n_nodes)
     return FALSE;
 
-  const QuoItem *last = &items->at[items->n - 1];
+  const QuoCardItem *last = &items->at[items->n - 1];
   guint n = items->n + items->n_omitted;
   double room = quo_network_is_still (self->deck->view) ? G_MAXFLOAT : CHIP_TEXT;
   g_autofree char *text

@@ -23,7 +23,7 @@ typedef struct
   double at;     /* along the time axis: first in flights of a message, and finally in px */
   QuoTime pause; /* since the previous moment, if that is long ago; or 0 */
   gboolean is_subject;
-} QuoLaneMoment;
+} QuoStagedMoment;
 
 typedef enum
 {
@@ -66,7 +66,7 @@ struct _QuoLaneView
   double spacing;     /* of the lanes */
   double start;       /* of the lanes, px */
   double end;
-  GArray *moments; /* of QuoLaneMoment, in order */
+  GArray *moments; /* of QuoStagedMoment, in order */
   GArray *tags;    /* of QuoTag */
   GStringChunk *texts;
   gboolean is_cut; /* a part of the subject has no room */
@@ -98,7 +98,7 @@ double quo_lanes_time_at (const QuoLaneView *self, QuoTime time);
 double quo_lanes_event_at (const QuoLaneView *self, guint32 event);
 gboolean quo_lanes_arrow (const QuoLaneView *self,
                           const QuoView *view,
-                          const QuoLaneMoment *send,
+                          const QuoStagedMoment *send,
                           QuoPoint ret_ends[2]);
 gboolean quo_lanes_shows_role (const QuoLaneView *self, gint64 role);
 gboolean quo_lanes_changes_role (const QuoLaneView *self, guint32 event);

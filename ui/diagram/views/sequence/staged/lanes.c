@@ -24,7 +24,7 @@ quo_lanes_new (QuoRun *run)
     .lane_of = g_new (guint, quo_trace_n_nodes (trace) + quo_trace_n_clients (trace) + 1),
     .order = g_array_new (FALSE, FALSE, sizeof (guint)),
     .across = g_new0 (double, quo_trace_n_nodes (trace) + quo_trace_n_clients (trace) + 1),
-    .moments = g_array_new (FALSE, FALSE, sizeof (QuoLaneMoment)),
+    .moments = g_array_new (FALSE, FALSE, sizeof (QuoStagedMoment)),
     .tags = g_array_new (FALSE, FALSE, sizeof (QuoTag)),
     .texts = g_string_chunk_new (1024),
   };
@@ -73,7 +73,7 @@ begin_track (QuoLaneView *self, const QuoView *view, const QuoRows *rows, QuoSce
   QuoPoint corner = quo_glyph_point (0, self->start);
   guint32 end = quo_trace_find (self->trace, view->interaction.time);
   guint32 first
-    = quo_trace_find (self->trace, g_array_index (self->moments, QuoLaneMoment, 0).time);
+    = quo_trace_find (self->trace, g_array_index (self->moments, QuoStagedMoment, 0).time);
 
   self->track = (QuoTrack){
     .notation = { scene, quo_scene_get_metrics (scene), FALSE, QUO_LANES_FONT },
@@ -161,7 +161,10 @@ measure_gap (QuoLaneView *self, guint participant, guint32 event, QuoPoint at, d
 
 /* A message is drawn as far as it has come, and dotted ahead. */
 static void
-draw_message (QuoLaneView *self, const QuoView *view, QuoScene *scene, const QuoLaneMoment *moment)
+draw_message (QuoLaneView *self,
+              const QuoView *view,
+              QuoScene *scene,
+              const QuoStagedMoment *moment)
 {
   QuoPoint ends[2];
   QuoFlight flight;
@@ -209,7 +212,7 @@ draw_message (QuoLaneView *self, const QuoView *view, QuoScene *scene, const Quo
 }
 
 static void
-draw_mark (QuoLaneView *self, const QuoView *view, QuoScene *scene, const QuoLaneMoment *moment)
+draw_mark (QuoLaneView *self, const QuoView *view, QuoScene *scene, const QuoStagedMoment *moment)
 {
   QuoEventKind kind = quo_trace_kind (self->trace, moment->event);
   guint node = quo_trace_node (self->trace, moment->event);
@@ -247,7 +250,7 @@ draw_calls (QuoLaneView *self, const QuoView *view)
   g_autoptr (GHashTable) drawn = g_hash_table_new (NULL, NULL);
   QuoFlight flight;
 
-  quo_each (const QuoLaneMoment, moment, self->moments)
+  quo_each (const QuoStagedMoment, moment, self->moments)
     if (moment->time <= view->interaction.time && moment->at >= self->start
         && quo_trace_flight (self->index, moment->event, &flight)
         && flight.message >= QUO_MESSAGE_REQUEST
@@ -273,7 +276,7 @@ draw (gpointer data, const QuoView *view, QuoScene *scene)
   quo_track_draw_direction (&self->track);
   draw_calls (self, view);
   for (guint pass = 0; pass < 2; pass++)
-    quo_each (const QuoLaneMoment, moment, self->moments)
+    quo_each (const QuoStagedMoment, moment, self->moments)
       {
         if (moment->event == QUO_NO_EVENT || moment->time > view->interaction.time
             || moment->at < self->start)

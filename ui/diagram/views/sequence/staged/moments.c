@@ -145,11 +145,11 @@ choose_lanes (QuoLaneView *self, const QuoView *view, guint most)
       g_array_append_val (self->order, *participant);
 }
 
-static const QuoLaneMoment *
+static const QuoStagedMoment *
 find_moment (const QuoLaneView *self, guint32 event)
 {
   /* The first and the last moment have no event. */
-  const QuoLaneMoment *moments = &g_array_index (self->moments, QuoLaneMoment, 1);
+  const QuoStagedMoment *moments = &g_array_index (self->moments, QuoStagedMoment, 1);
   guint n = self->moments->len - 1, nth = quo_count_before (moments, n, sizeof *moments, event);
 
   return event != QUO_NO_EVENT && nth < n && moments[nth].event == event ? &moments[nth] : NULL;
@@ -157,10 +157,10 @@ find_moment (const QuoLaneView *self, guint32 event)
 
 /* @lasts has the latest moment of each participant. */
 static void
-add_moment (QuoLaneView *self, QuoLaneMoment moment, QuoLaneMoment *lasts)
+add_moment (QuoLaneView *self, QuoStagedMoment moment, QuoStagedMoment *lasts)
 {
-  const QuoLaneMoment *before
-    = &g_array_index (self->moments, QuoLaneMoment, self->moments->len - 1);
+  const QuoStagedMoment *before
+    = &g_array_index (self->moments, QuoStagedMoment, self->moments->len - 1);
   QuoTime flight = quo_trace_index_typical_flight (self->index);
   gboolean is_pause = moment.time - before->time >= PAUSE_FLIGHTS * flight;
   QuoEvent event = { .node = G_MAXUINT, .kind = QUO_EVENT_ACTION };
@@ -175,16 +175,16 @@ add_moment (QuoLaneView *self, QuoLaneMoment moment, QuoLaneMoment *lasts)
       && moment.time > before->time)
     moment.at = MAX (moment.at, before->at + SAME_LANE);
 
-  const QuoLaneMoment *send = event.kind == QUO_EVENT_DELIVER || event.kind == QUO_EVENT_LOSE
-                                ? find_moment (self, event.cause)
-                                : NULL;
+  const QuoStagedMoment *send = event.kind == QUO_EVENT_DELIVER || event.kind == QUO_EVENT_LOSE
+                                  ? find_moment (self, event.cause)
+                                  : NULL;
 
   if (send != NULL)
     moment.at
       = MAX (moment.at, send->at + (4 * (moment.time - send->time) < flight ? SHORT_FLIGHT : 1));
   if (event.node != G_MAXUINT && event.kind != QUO_EVENT_LINKS)
     {
-      QuoLaneMoment *last = &lasts[event.node];
+      QuoStagedMoment *last = &lasts[event.node];
 
       if (last->at > 0 && moment.time > last->time)
         moment.at
@@ -218,10 +218,10 @@ collect (QuoLaneView *self, const QuoView *view, QuoTime from, QuoLevel lowest)
   const QuoStaging *staging = view->content.staging;
   QuoRelevance *levels = quo_view_relevance (view, self->run);
   guint n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
-  g_autofree QuoLaneMoment *lasts = g_new0 (QuoLaneMoment, n_all);
+  g_autofree QuoStagedMoment *lasts = g_new0 (QuoStagedMoment, n_all);
   QuoTime to = lowest < QUO_LEVEL_SUBJECT ? self->until : staging->to;
   guint32 end = quo_trace_find (self->trace, to), i = quo_trace_find (self->trace, from - 1);
-  QuoLaneMoment first = { .event = QUO_NO_EVENT, .time = from - 1 };
+  QuoStagedMoment first = { .event = QUO_NO_EVENT, .time = from - 1 };
 
   g_array_append_val (g_array_set_size (self->moments, 0), first);
   for (; i < end && self->moments->len < MOMENTS_MAX; i++)
@@ -230,7 +230,7 @@ collect (QuoLaneView *self, const QuoView *view, QuoTime from, QuoLevel lowest)
       QuoLevel level = find_level (self, levels, i);
       gboolean is_fault = kind >= QUO_EVENT_CRASH && kind <= QUO_EVENT_LINKS;
       gboolean is_state = is_fault || self->is_terse;
-      QuoLaneMoment moment = { .event = i, .time = quo_trace_time (self->trace, i) };
+      QuoStagedMoment moment = { .event = i, .time = quo_trace_time (self->trace, i) };
       gboolean is_in_step = moment.time > staging->from && moment.time <= staging->to;
 
       level = is_essential (self, levels, i) ? MAX (level, QUO_LEVEL_CONTEXT) : level;
@@ -241,16 +241,16 @@ collect (QuoLaneView *self, const QuoView *view, QuoTime from, QuoLevel lowest)
       if (level >= lowest || (is_state && (lowest < QUO_LEVEL_SUBJECT || is_in_step)))
         add_moment (self, moment, lasts);
     }
-  add_moment (self, (QuoLaneMoment){ .event = QUO_NO_EVENT, .time = to + 1 }, lasts);
+  add_moment (self, (QuoStagedMoment){ .event = QUO_NO_EVENT, .time = to + 1 }, lasts);
 }
 
 /* Returns the place of @time, which moves evenly from one moment to the next. */
 double
 quo_lanes_time_at (const QuoLaneView *self, QuoTime time)
 {
-  const QuoLaneMoment *before = NULL;
+  const QuoStagedMoment *before = NULL;
 
-  quo_each (const QuoLaneMoment, moment, self->moments)
+  quo_each (const QuoStagedMoment, moment, self->moments)
     {
       if (moment->time > time && before == NULL)
         return moment->at;
@@ -266,7 +266,7 @@ quo_lanes_time_at (const QuoLaneView *self, QuoTime time)
 double
 quo_lanes_event_at (const QuoLaneView *self, guint32 event)
 {
-  const QuoLaneMoment *moment = find_moment (self, event);
+  const QuoStagedMoment *moment = find_moment (self, event);
 
   return moment != NULL ? moment->at
                         : quo_lanes_time_at (self, quo_trace_time (self->trace, event));
@@ -279,7 +279,7 @@ quo_lanes_event_at (const QuoLaneView *self, guint32 event)
 gboolean
 quo_lanes_arrow (const QuoLaneView *self,
                  const QuoView *view,
-                 const QuoLaneMoment *send,
+                 const QuoStagedMoment *send,
                  QuoPoint ret_ends[2])
 {
   QuoFlight flight;
@@ -287,7 +287,7 @@ quo_lanes_arrow (const QuoLaneView *self,
   if (!quo_trace_flight (self->index, send->event, &flight)
       || (flight.send != send->event && !flight.is_copy))
     return FALSE;
-  const QuoLaneMoment *arrival = find_moment (self, flight.end);
+  const QuoStagedMoment *arrival = find_moment (self, flight.end);
   double from = quo_lanes_event_at (self, flight.send);
   double at = arrival != NULL ? MIN (arrival->at, self->end) : self->end;
 
@@ -314,11 +314,11 @@ typedef struct
 static Window
 find_window (const QuoLaneView *self, const QuoStaging *staging, double room)
 {
-  double total = g_array_index (self->moments, QuoLaneMoment, self->moments->len - 1).at;
+  double total = g_array_index (self->moments, QuoStagedMoment, self->moments->len - 1).at;
   double now = quo_lanes_time_at (self, staging->to), needed = now;
   Window window = { .subject = now };
 
-  quo_each (const QuoLaneMoment, moment, self->moments)
+  quo_each (const QuoStagedMoment, moment, self->moments)
     if (moment->is_subject && moment->time <= staging->to)
       {
         window.subject = MIN (window.subject, moment->at);
@@ -328,7 +328,7 @@ find_window (const QuoLaneView *self, const QuoStaging *staging, double room)
   total = MAX (total, needed);
   window.from = MAX (needed - room, 0);
   /* If the lesson would be tight, earlier operations give way as a whole. */
-  quo_each (const QuoLaneMoment, moment, self->moments)
+  quo_each (const QuoStagedMoment, moment, self->moments)
     if (total - window.from > ROOMY * room && moment->event != QUO_NO_EVENT
         && moment->at >= window.from && moment->at <= window.subject
         && quo_trace_kind (self->trace, moment->event) == QUO_EVENT_SEND
@@ -336,7 +336,7 @@ find_window (const QuoLaneView *self, const QuoStaging *staging, double room)
         && total - moment->at <= room && moment->at > 1)
       window.from = moment->at - NEAR;
   window.to = MIN (window.from + room, total);
-  quo_each (const QuoLaneMoment, moment, self->moments)
+  quo_each (const QuoStagedMoment, moment, self->moments)
     window.n_context += moment->event != QUO_NO_EVENT && !moment->is_subject
                         && moment->at >= window.from && moment->at <= now
                         && quo_trace_kind (self->trace, moment->event) == QUO_EVENT_SEND;
@@ -436,7 +436,7 @@ fit_values (QuoLaneView *self, const QuoView *view, double reserved)
 
   double share = fmin (extra / fmax (self->end - self->start - reserved, 1), 0.3);
 
-  quo_each (QuoLaneMoment, moment, self->moments)
+  quo_each (QuoStagedMoment, moment, self->moments)
     if (moment->at >= self->start && extra > QUO_CHIPS_GAP)
       moment->at += share * (self->end - moment->at);
 }
@@ -482,7 +482,7 @@ quo_lanes_choose (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
 
   double unit = MIN (length / MAX (window.to - window.from, 1), FLIGHT_MAX);
 
-  quo_each (QuoLaneMoment, moment, self->moments)
+  quo_each (QuoStagedMoment, moment, self->moments)
     {
       moment->at = self->start + lead + (moment->at - window.from) * unit;
       if (moment->at < self->start || moment == (gpointer) self->moments->data)

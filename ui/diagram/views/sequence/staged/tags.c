@@ -126,7 +126,7 @@ place (Placer *placer, QuoTag tag)
 }
 
 static QuoTag
-make_tag (Placer *placer, const QuoLaneMoment *moment, QuoChipKind kind, const char *text)
+make_tag (Placer *placer, const QuoStagedMoment *moment, QuoChipKind kind, const char *text)
 {
   QuoLaneView *self = placer->self;
   const char *kept = text != NULL ? g_string_chunk_insert_const (self->texts, text) : NULL;
@@ -202,7 +202,7 @@ is_named_by_broadcast (const QuoLaneView *self, const QuoTag *tag, gboolean is_s
 static gboolean
 is_uniform (const QuoLaneView *self, const QuoEvent *send)
 {
-  quo_each (const QuoLaneMoment, moment, self->moments)
+  quo_each (const QuoStagedMoment, moment, self->moments)
     {
       QuoEvent other;
 
@@ -267,7 +267,7 @@ name_message (const QuoLaneView *self, const QuoEvent *send, gboolean is_subject
 }
 
 static gboolean
-tag_message (Placer *placer, const QuoLaneMoment *moment)
+tag_message (Placer *placer, const QuoStagedMoment *moment)
 {
   QuoLaneView *self = placer->self;
   QuoPoint ends[2];
@@ -379,7 +379,7 @@ is_repeated (const QuoLaneView *self, const QuoEvent *event)
   if (event->kind == QUO_EVENT_NOTE
       && quo_note_restates (self->trace, event->index, find_chips (self, event->index)))
     return TRUE;
-  quo_each (const QuoLaneMoment, other, self->moments)
+  quo_each (const QuoStagedMoment, other, self->moments)
     {
       if (other->event == QUO_NO_EVENT || other->time != event->time
           || quo_trace_node (self->trace, other->event) != event->node)
@@ -399,7 +399,7 @@ is_repeated (const QuoLaneView *self, const QuoEvent *event)
 static gboolean
 is_noted (const QuoLaneView *self, const QuoEvent *event)
 {
-  quo_each (const QuoLaneMoment, other, self->moments)
+  quo_each (const QuoStagedMoment, other, self->moments)
     if (other->event != QUO_NO_EVENT && other->time == event->time
         && quo_trace_kind (self->trace, other->event) == QUO_EVENT_NOTE
         && quo_trace_node (self->trace, other->event) == event->node)
@@ -498,7 +498,7 @@ place_across (Placer *placer, QuoTag tag, const QuoEvent *change, double along)
 }
 
 static gboolean
-tag_event (Placer *placer, const QuoLaneMoment *moment)
+tag_event (Placer *placer, const QuoStagedMoment *moment)
 {
   QuoLaneView *self = placer->self;
   const QuoPalette *palette = quo_trace_index_palette (self->index);
@@ -541,7 +541,7 @@ tag_event (Placer *placer, const QuoLaneMoment *moment)
 }
 
 static void
-tag_pause (Placer *placer, const QuoLaneMoment *moment)
+tag_pause (Placer *placer, const QuoStagedMoment *moment)
 {
   if (quo_moment_is_step (placer->self->run))
     return;
@@ -579,7 +579,7 @@ block_all (Placer *placer)
   QuoBox names = { 0, 0, corner.x, corner.y };
 
   g_array_append_val (placer->blocked, names);
-  quo_each (const QuoLaneMoment, moment, self->moments)
+  quo_each (const QuoStagedMoment, moment, self->moments)
     {
       if (moment->event == QUO_NO_EVENT || moment->time > placer->view->content.staging->to)
         continue;
@@ -590,7 +590,7 @@ block_all (Placer *placer)
 
 /* Returns FALSE if the label that @moment has in @pass finds no room. */
 static gboolean
-tag_moment (Placer *placer, const QuoLaneMoment *moment, Pass pass)
+tag_moment (Placer *placer, const QuoStagedMoment *moment, Pass pass)
 {
   if (pass == PASS_CONTEXT_EVENTS && moment->pause > 0)
     tag_pause (placer, moment);
@@ -613,7 +613,7 @@ quo_lanes_place_tags (QuoLaneView *self, const QuoView *view, QuoMetrics *metric
   tag_values (&placer);
   for (Pass pass = 0; pass < N_PASSES; pass++)
     {
-      quo_each (const QuoLaneMoment, moment, self->moments)
+      quo_each (const QuoStagedMoment, moment, self->moments)
         if (moment->event != QUO_NO_EVENT && moment->time <= view->content.staging->to
             && moment->at >= self->start && !tag_moment (&placer, moment, pass))
           self->is_cut |= moment->is_subject;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "answer/observe/prospects.h"
+#include "answer/observe/work-status.h"
 
 #include "answer/observe/checks.h"
 #include "answer/observe/work.h"
@@ -67,8 +67,8 @@ quo_survey_is_blocked (QuoSurvey *self, const QuoWork *work, guint node)
   return FALSE;
 }
 
-static QuoProspect
-find_prospect (const QuoSurvey *self, const QuoWork *work)
+static QuoWorkStatus
+find_work_status (const QuoSurvey *self, const QuoWork *work)
 {
   const GPtrArray *candidates = quo_map_lookup (&self->later_work, hash_work (work));
   QuoTime closed = self->end;
@@ -78,47 +78,47 @@ find_prospect (const QuoSurvey *self, const QuoWork *work)
       if (!quo_work_is_same (later, work))
         continue;
       if (later->is_harmless)
-        return QUO_PROSPECT_UNSEEN;
+        return QUO_WORK_STATUS_UNSEEN;
       if (later->closed == QUO_TIME_NEVER && self->recovery->state == QUO_RECOVERY_STUCK)
-        return QUO_PROSPECT_STUCK;
+        return QUO_WORK_STATUS_STUCK;
       if (later->since <= self->end)
         closed = MAX (closed, later->closed);
     }
 
   QuoTime wait = closed - work->since;
 
-  return kinds[work->kind].is_wait && wait > self->bound ? QUO_PROSPECT_OVERDUE
-                                                         : QUO_PROSPECT_SETTLING;
+  return kinds[work->kind].is_wait && wait > self->bound ? QUO_WORK_STATUS_OVERDUE
+                                                         : QUO_WORK_STATUS_SETTLING;
 }
 
 /* @work is borrowed, and its nodes may be NULL. */
-QuoProspect
+QuoWorkStatus
 quo_survey_report (QuoSurvey *self, QuoWork work)
 {
   if (self->work != NULL)
     quo_work_array_add_copy (self->work, &work);
   if (work.closed != QUO_TIME_NEVER)
-    return QUO_PROSPECT_CLOSED;
+    return QUO_WORK_STATUS_CLOSED;
   self->has_open_work = TRUE;
   if (self->recovery != NULL)
-    return find_prospect (self, &work);
+    return find_work_status (self, &work);
 
   gboolean is_lag = !kinds[work.kind].is_wait && work.kind != QUO_WORK_DETECTION;
   QuoTime bound = is_lag ? quo_run_lag_threshold (self->run) : self->bound;
 
-  return self->end - work.since > bound ? QUO_PROSPECT_OVERDUE : QUO_PROSPECT_UNTESTED;
+  return self->end - work.since > bound ? QUO_WORK_STATUS_OVERDUE : QUO_WORK_STATUS_UNTESTED;
 }
 
 /* Sets the standing of a finding that has its kind, time, nodes and key, and returns whether it is
  * harm. Without a test of recovery, harm that the scenario expects need not last long. */
 gboolean
-quo_survey_judge (QuoSurvey *self, QuoFinding *finding, QuoProspect prospect)
+quo_survey_judge (QuoSurvey *self, QuoFinding *finding, QuoWorkStatus work_status)
 {
-  gboolean is_expected = prospect == QUO_PROSPECT_UNTESTED && self->work == NULL
+  gboolean is_expected = work_status == QUO_WORK_STATUS_UNTESTED && self->work == NULL
                          && quo_run_expects_finding (self->run, finding);
-  gboolean is_harm = prospect >= QUO_PROSPECT_OVERDUE || is_expected;
+  gboolean is_harm = work_status >= QUO_WORK_STATUS_OVERDUE || is_expected;
 
-  self->has_stuck_finding |= prospect == QUO_PROSPECT_STUCK;
+  self->has_stuck_finding |= work_status == QUO_WORK_STATUS_STUCK;
   finding->standing = is_harm ? QUO_STANDING_HARM : QUO_STANDING_OUTCOME;
   return is_harm;
 }

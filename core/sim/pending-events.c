@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "sim/outlook.h"
+#include "sim/pending-events.h"
 
 #include "contract/data-meaning.h"
 #include "sim/sim-private.h"
 
 typedef struct
 {
-  QuoOutlook *outlook;
+  QuoPendingEvents *pending_events;
   QuoSim *sim;
 } Survey;
 
@@ -25,7 +25,7 @@ issues_updates (const QuoClientConfig *client)
 static void
 survey_item (const QuoQueueItem *item, gpointer data)
 {
-  QuoOutlook *self = ((Survey *) data)->outlook;
+  QuoPendingEvents *self = ((Survey *) data)->pending_events;
   QuoSim *sim = ((Survey *) data)->sim;
   QuoDue due = quo_item_due (item);
   QuoEvent send;
@@ -41,19 +41,20 @@ survey_item (const QuoQueueItem *item, gpointer data)
 }
 
 /**
- * quo_outlook_init:
- * @self: (out caller-allocates): the outlook
+ * quo_pending_events_init:
+ * @self: (out caller-allocates): the pending events
  * @sim: a simulation that has stopped somewhere
  */
 void
-quo_outlook_init (QuoOutlook *self, QuoSim *sim)
+quo_pending_events_init (QuoPendingEvents *self, QuoSim *sim)
 {
   const QuoDataSemantics *data = quo_semantics_of (sim->declaration)->data;
 
-  *self = (QuoOutlook){ .sends = g_array_new (FALSE, FALSE, sizeof (guint32)),
-                        .has_updates = sim->n_waiting > 0,
-                        .can_repair = !sim->is_started || data == NULL || data->can_repair == NULL
-                                      || data->can_repair (&sim->cluster) };
+  *self
+    = (QuoPendingEvents){ .sends = g_array_new (FALSE, FALSE, sizeof (guint32)),
+                          .has_updates = sim->n_waiting > 0,
+                          .can_repair = !sim->is_started || data == NULL || data->can_repair == NULL
+                                        || data->can_repair (&sim->cluster) };
   quo_queue_each (sim->queue, survey_item, &(Survey){ self, sim });
   for (guint i = 0; sim->is_started && i < sim->config->n_clients; i++)
     self->has_updates |= sim->clients[i].is_busy
@@ -62,7 +63,7 @@ quo_outlook_init (QuoOutlook *self, QuoSim *sim)
 }
 
 void
-quo_outlook_clear (QuoOutlook *self)
+quo_pending_events_clear (QuoPendingEvents *self)
 {
   g_array_unref (self->sends);
 }

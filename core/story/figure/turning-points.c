@@ -24,7 +24,7 @@ G_STATIC_ASSERT (QUO_N_MEANINGS <= 64);
 
 /* The result is valid until the next turn is added. */
 QuoTurn *
-quo_teller_add_turn (QuoTeller *self, QuoClaim claim, guint32 end)
+quo_story_builder_add_turning_point (QuoStoryBuilder *self, QuoClaim claim, guint32 end)
 {
   QuoTurn turn = { claim, end, g_array_new (FALSE, FALSE, sizeof (guint32)) };
 
@@ -36,7 +36,7 @@ quo_teller_add_turn (QuoTeller *self, QuoClaim claim, guint32 end)
 
 /* An operation or a loss is told where it ends. */
 static void
-add (QuoTeller *self,
+add (QuoStoryBuilder *self,
      QuoClaimKind kind,
      guint32 event,
      const QuoFaultSpan *fault,
@@ -47,17 +47,18 @@ add (QuoTeller *self,
     return;
 
   guint32 last = kind == QUO_CLAIM_OPERATION || kind == QUO_CLAIM_LOSS
-                   ? quo_teller_completion (self, event)
+                   ? quo_story_builder_completion (self, event)
                    : event;
   QuoClaim claim = { kind, event, 0, fault };
 
   if (kind == QUO_CLAIM_OPERATION && last == event)
     claim.kind = QUO_CLAIM_CALL;
-  quo_teller_add_turn (self, claim, last + 1)->is_required = is_action && self->story->is_short;
+  quo_story_builder_add_turning_point (self, claim, last + 1)->is_required
+    = is_action && self->story->is_short;
 }
 
 static void
-add_faults (QuoTeller *self)
+add_faults (QuoStoryBuilder *self)
 {
   guint n;
   const QuoFaultSpan *const *faults = quo_trace_faults (self->index, &n);
@@ -82,7 +83,7 @@ add_faults (QuoTeller *self)
 }
 
 static void
-add_leaders (QuoTeller *self)
+add_leaders (QuoStoryBuilder *self)
 {
   guint32 holders = quo_declaration_roles_meaning (self->declaration, QUO_MEANS_LOCK_HELD);
   guint32 leaders = quo_declaration_roles_meaning (self->declaration, QUO_MEANS_LEADER) | holders;
@@ -114,7 +115,7 @@ add_leaders (QuoTeller *self)
  * script's timeout precedes it, or the run has no operation, command or fault. A short run also draws
  * it, unless many nodes need the room for their response to a fault. */
 guint32
-quo_teller_find_initial_election (const QuoTeller *self)
+quo_story_builder_find_initial_election (const QuoStoryBuilder *self)
 {
   guint32 leaders = quo_declaration_roles_meaning (self->declaration, QUO_MEANS_LEADER);
   guint32 end = self->end;
@@ -137,7 +138,8 @@ quo_teller_find_initial_election (const QuoTeller *self)
       || (n_faults > 0 && faults[0]->begin < end))
     return 0;
   for (guint32 i = 0; i < end; i++)
-    if (quo_teller_is_scripted (self, i) && !quo_teller_is (self, i, QUO_KINDS (INVOKE)))
+    if (quo_story_builder_is_scripted (self, i)
+        && !quo_story_builder_is (self, i, QUO_KINDS (INVOKE)))
       return 0;
   while (end < self->end && quo_event_moment (self->trace, end) < end)
     end++;
@@ -146,7 +148,7 @@ quo_teller_find_initial_election (const QuoTeller *self)
 
 /* Whether the script's action @event has an effect that no other event shows. */
 static gboolean
-is_setting (const QuoTeller *self, guint32 event)
+is_setting (const QuoStoryBuilder *self, guint32 event)
 {
   QuoRun *run = self->story->run;
   QuoEvent due;
@@ -168,7 +170,7 @@ is_setting (const QuoTeller *self, guint32 event)
 }
 
 static gboolean
-means (const QuoTeller *self, guint32 event, guint64 meanings)
+means (const QuoStoryBuilder *self, guint32 event, guint64 meanings)
 {
   QuoNote note;
 
@@ -177,7 +179,7 @@ means (const QuoTeller *self, guint32 event, guint64 meanings)
 
 /* Whether a message that is already on its way ends the role in which a node warns. */
 static gboolean
-is_superseded (const QuoTeller *self, const QuoEvent *note)
+is_superseded (const QuoStoryBuilder *self, const QuoEvent *note)
 {
   guint n;
   const QuoRoleSpan *spans = quo_trace_index_spans (self->index, note->node, self->end, &n);
@@ -189,25 +191,26 @@ is_superseded (const QuoTeller *self, const QuoEvent *note)
 
 /* Between two actions or faults, each kind of note is told once. That of a command tells of it. */
 static gboolean
-is_news (const QuoTeller *self, guint32 event, QuoMap *told)
+is_news (const QuoStoryBuilder *self, guint32 event, QuoMap *told)
 {
   QuoEvent note;
 
   quo_trace_read (self->trace, event, &note);
   if (means (self, event, MEANS (IN_DOUBT)) && is_superseded (self, &note))
     return FALSE;
-  if (quo_teller_is_initial_election (self, event))
+  if (quo_story_builder_is_initial_election (self, event))
     return FALSE;
   return (means (self, event, TELLING_NOTES)
-          || (means (self, event, MEANS (DELIVERED)) && quo_teller_changes_role (self, event))
-          || (quo_teller_is_warning (self, event) && !means (self, event, ROLE_NOTES)))
+          || (means (self, event, MEANS (DELIVERED))
+              && quo_story_builder_changes_role (self, event))
+          || (quo_story_builder_is_warning (self, event) && !means (self, event, ROLE_NOTES)))
          && !quo_trace_is_void (self->trace, event)
-         && !quo_teller_is (self, quo_event_origin (self->trace, event), QUO_KINDS (COMMAND))
+         && !quo_story_builder_is (self, quo_event_origin (self->trace, event), QUO_KINDS (COMMAND))
          && quo_map_set (told, note.what, TRUE);
 }
 
 static void
-add_events (QuoTeller *self)
+add_events (QuoStoryBuilder *self)
 {
   const guint told_kinds = QUO_KINDS (ACTION) | QUO_KINDS (INVOKE) | QUO_KINDS (COMMAND)
                            | QUO_KINDS (NOTE) | QUO_KINDS (BREAKER) | QUO_KINDS_FAULT;
@@ -220,7 +223,7 @@ add_events (QuoTeller *self)
       if (!quo_kind_is_in (kind, told_kinds))
         continue;
 
-      gboolean is_action = kind == QUO_EVENT_ACTION || quo_teller_is_scripted (self, i);
+      gboolean is_action = kind == QUO_EVENT_ACTION || quo_story_builder_is_scripted (self, i);
 
       if (quo_relevance_level (self->levels, i) < QUO_LEVEL_SUBJECT
           && !(self->story->is_short && (is_action || kind == QUO_EVENT_NOTE)))
@@ -239,7 +242,7 @@ add_events (QuoTeller *self)
 
 /* A short run tells of every invariant that it breaks. */
 static void
-add_violations (QuoTeller *self)
+add_violations (QuoStoryBuilder *self)
 {
   QuoSim *sim = quo_run_sim (self->story->run);
 
@@ -250,7 +253,7 @@ add_violations (QuoTeller *self)
 
 /* Of the conflicts that timestamps decide, the first stands for all. */
 static void
-add_conflict (QuoTeller *self)
+add_conflict (QuoStoryBuilder *self)
 {
   for (guint i = 0; i < self->changes->len; i++)
     if (QUO_CHANGE (self, i)->is_by_stamp)
@@ -262,10 +265,10 @@ add_conflict (QuoTeller *self)
 
 /* Returns the turn that tells of @event or of its step, or NULL. */
 static QuoTurn *
-find_turn (const QuoTeller *self, guint32 event)
+find_turn (const QuoStoryBuilder *self, guint32 event)
 {
   guint32 owner = quo_marks_owner (self->levels->marks, event);
-  gboolean is_call = quo_teller_is (self, owner, QUO_KINDS (INVOKE));
+  gboolean is_call = quo_story_builder_is (self, owner, QUO_KINDS (INVOKE));
 
   for (guint i = 0; i < self->turns->len; i++)
     {
@@ -273,13 +276,15 @@ find_turn (const QuoTeller *self, guint32 event)
 
       if (quo_events_contain (turn->events, owner) && (!is_call || turn->end > event))
         return turn;
-      if (turn->claim.kind != QUO_CLAIM_STEP && !quo_teller_is (self, event, QUO_KINDS (VIOLATION))
+      if (turn->claim.kind != QUO_CLAIM_STEP
+          && !quo_story_builder_is (self, event, QUO_KINDS (VIOLATION))
           && quo_event_origin (self->trace, turn->claim.event)
                == quo_event_origin (self->trace, event))
         return turn;
     }
   /* A narration step covers its interval, except for the operations of a workload. */
-  for (guint i = 0; i < self->turns->len && (!is_call || quo_teller_is_scripted (self, owner)); i++)
+  for (guint i = 0;
+       i < self->turns->len && (!is_call || quo_story_builder_is_scripted (self, owner)); i++)
     if (QUO_TURN (self, i)->claim.kind == QUO_CLAIM_STEP && QUO_TURN (self, i)->end > event)
       return QUO_TURN (self, i);
   return NULL;
@@ -287,11 +292,12 @@ find_turn (const QuoTeller *self, guint32 event)
 
 /* Whether @step stores a value, other than in the course of an operation. */
 static gboolean
-stores_value (const QuoTeller *self, guint32 step)
+stores_value (const QuoStoryBuilder *self, guint32 step)
 {
   guint32 root = quo_relevance_exchange (self->levels, step);
 
-  if (quo_teller_is (self, root, QUO_KINDS (INVOKE)) && quo_trace_peer (self->trace, root) > step)
+  if (quo_story_builder_is (self, root, QUO_KINDS (INVOKE))
+      && quo_trace_peer (self->trace, root) > step)
     return FALSE;
 
   g_autoptr (GArray) changes
@@ -303,19 +309,19 @@ stores_value (const QuoTeller *self, guint32 step)
 
 /* Adds a turn for a piece of evidence, if there is something to say about it. An outcome needs only its operations and its own event. */
 static void
-add_evidence (QuoTeller *self, guint32 event)
+add_evidence (QuoStoryBuilder *self, guint32 event)
 {
   guint32 owner = quo_marks_owner (self->levels->marks, event);
   guint32 step = quo_trace_step (self->trace, event);
   QuoFlight flight;
 
-  if (quo_teller_is (self, owner, QUO_KINDS (INVOKE)))
+  if (quo_story_builder_is (self, owner, QUO_KINDS (INVOKE)))
     add (self, QUO_CLAIM_OPERATION, owner, NULL, FALSE);
-  else if (quo_teller_is (self, event, QUO_KINDS (VIOLATION)))
+  else if (quo_story_builder_is (self, event, QUO_KINDS (VIOLATION)))
     add (self, QUO_CLAIM_VIOLATION, event, NULL, FALSE);
   else if (self->story->is_narrated || (self->problems == NULL && event != self->climax))
     return;
-  else if (quo_teller_is (self, event, QUO_KINDS (NOTE))
+  else if (quo_story_builder_is (self, event, QUO_KINDS (NOTE))
            && !means (self, event,
                       MEANS (CANDIDATE) | MEANS (BEGUN) | MEANS (WRITTEN) | MEANS (DURABLE)))
     add (self, QUO_CLAIM_NOTE, event, NULL, FALSE);
@@ -341,7 +347,7 @@ quo_run_list_leader_claims (QuoRun *run)
   QuoTrace *trace = quo_run_trace (run);
   g_autoptr (GArray) turns = g_array_new (FALSE, FALSE, sizeof (QuoTurn));
   GArray *claims = g_array_new (FALSE, FALSE, sizeof (QuoClaim));
-  QuoTeller self = {
+  QuoStoryBuilder self = {
     .story = &(QuoStory){ run },
     .request = &(QuoStoryRequest){ 0 },
     .trace = trace,
@@ -364,7 +370,7 @@ quo_run_list_leader_claims (QuoRun *run)
 
 /* Faults of one kind at one instant share a claim. */
 static void
-merge_faults (QuoTeller *self)
+merge_faults (QuoStoryBuilder *self)
 {
   for (guint i = self->turns->len; i-- > 1;)
     for (guint k = i; k-- > 0;)
@@ -387,7 +393,7 @@ merge_faults (QuoTeller *self)
 
 /* The decisive turn is the author's, or else that of the finding, or else the first fault. */
 static guint
-find_decisive (const QuoTeller *self)
+find_decisive (const QuoStoryBuilder *self)
 {
   for (guint i = self->turns->len; self->climax == QUO_NO_EVENT && i-- > 0;)
     if (QUO_TURN (self, i)->is_marked)
@@ -402,8 +408,10 @@ find_decisive (const QuoTeller *self)
       if (self->climax != QUO_NO_EVENT && (turn->end > self->climax || i + 1 == self->turns->len))
         return i;
       for (guint k = 0; self->climax == QUO_NO_EVENT && k < turn->events->len; k++)
-        if (quo_teller_is (self, quo_teller_completion (self, QUO_EVENT_AT (turn->events, k)),
-                           QUO_KINDS_FAULT | QUO_KINDS (LOSE)))
+        if (quo_story_builder_is (self,
+                                  quo_story_builder_completion (self,
+                                                                QUO_EVENT_AT (turn->events, k)),
+                                  QUO_KINDS_FAULT | QUO_KINDS (LOSE)))
           return i;
     }
   return 0;
@@ -411,7 +419,7 @@ find_decisive (const QuoTeller *self)
 
 /* A narration is not told with gaps, unless it is long. */
 static void
-require_between (QuoTeller *self)
+require_between (QuoStoryBuilder *self)
 {
   guint first = self->turns->len, last = 0;
 
@@ -427,7 +435,7 @@ require_between (QuoTeller *self)
 
 /* Completes the turns: a narration gets only those that its evidence lacks. */
 void
-quo_teller_find_turns (QuoTeller *self)
+quo_story_builder_find_turning_points (QuoStoryBuilder *self)
 {
   if (!self->story->is_narrated)
     {

@@ -14,15 +14,15 @@ typedef struct
   gboolean has_script;  /* an action, the end of a fault or the ending is due */
   gboolean has_updates; /* a client has an update pending, or a workload that will issue one */
   gboolean can_repair;  /* see QuoDataSemantics */
-} QuoOutlook;
+} QuoPendingEvents;
 
-void quo_outlook_init (QuoOutlook *self, QuoSim *sim);
-void quo_outlook_clear (QuoOutlook *self);
+void quo_pending_events_init (QuoPendingEvents *self, QuoSim *sim);
+void quo_pending_events_clear (QuoPendingEvents *self);
 gboolean quo_sim_is_running (QuoSim *self, guint node);
 gboolean quo_sim_is_quorum (QuoSim *self, guint leader, const guint8 *nodes);
 gboolean quo_sim_would_acknowledge (QuoSim *self, guint leader, const guint8 *nodes);
 GArray *quo_trace_message_names (QuoTrace *self, guint32 send);
 
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoOutlook, quo_outlook_clear)
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoPendingEvents, quo_pending_events_clear)
 
 G_END_DECLS

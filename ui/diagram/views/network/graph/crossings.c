@@ -65,7 +65,7 @@ find_side (const QuoRumorPlaces *places, guint a, guint b, guint node)
 
 /* Whether the arrows cross more than n / 2 times. */
 gboolean
-quo_forest_is_tangled (const QuoForest *self, guint n, const QuoRumorPlaces *places)
+quo_forest_has_crossings (const QuoForest *self, guint n, const QuoRumorPlaces *places)
 {
   guint n_crossings = 0;
 
