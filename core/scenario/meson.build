@@ -1,13 +1,4 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# The public headers and the scenario itself are in this folder. Below it:
-#
-#   form    tables of the keys that a file may have, and their JSON Schema
-#   reader  from a JSON tree to the engine's configuration, a file for each key
-#   writer  from the tree to text, in the layout that the file had
-#   edit    changes, each of which makes a new scenario
-#   lint    warnings about keys and actions that have no effect
-#   text    scenarios in sentences for people
-#   tools   programs that the build runs
 scenario_sources = files (
   'attempt.c',
   'captions.c',

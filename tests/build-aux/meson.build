@@ -27,10 +27,10 @@ test (
   timeout: test_timeout,
 )
 
-diagram_levels = find_program ('../../build-aux/diagram-levels')
+folder_order = find_program ('../../build-aux/folder-order')
 foreach name, command : {
-  'diagram-levels': [find_program ('test-diagram-levels.py'), diagram_levels.full_path ()],
-  'diagram-layers': [diagram_levels, meson.project_source_root () / 'ui/diagram'],
+  'folder-order': [find_program ('test-folder-order.py'), folder_order.full_path ()],
+  'folders': [folder_order, meson.project_source_root ()],
 }
   test (name, command[0], args: command[1], protocol: 'tap', suite: 'build-aux', timeout: test_timeout)
 endforeach
@@ -65,6 +65,7 @@ foreach name, args : {
   'check': [meson.project_build_root ()],
   'commands': [],
   'desktop': [],
+  'engine-is-hidden': [meson.project_build_root ()],
   'portability': [],
   'start': [quorate_cli],
   'timeouts': [meson.project_build_root (), test_timeout.to_string ()],

@@ -25,9 +25,6 @@ window_sees = {name: window_folders[:i + 1] for i, name in enumerate (window_fol
 tests = root / "tests"
 mapped = re.findall (r"`([^`\n]+)`", (tests / "README.md").read_text (encoding="utf-8"))
 
-includes = {(path.parent.name, used) for path in root.glob ("ui/diagram/*/*.[ch]")
-            for used in re.findall (r'#include "diagram/([^/"]+)/', path.read_text (encoding="utf-8"))}
-
 
 def decoded_events (path):
   """The variables and members of type QuoEvent whose raw values a file reads."""
@@ -40,8 +37,6 @@ def decoded_events (path):
 claims = {
   "no-view-decodes-the-values-of-an-event":
     [f"{path}: {name}" for path in root.glob ("ui/**/*.[ch]") for name in decoded_events (path)],
-  "no-two-folders-of-the-diagrams-include-each-other":
-    [f"{one} and {other}" for one, other in includes if one < other and (other, one) in includes],
   "the-map-of-the-tests-names-what-exists":
     [path for path in mapped if not any (tests.glob (path))],
   "the-map-has-each-folder-and-common-helper":
