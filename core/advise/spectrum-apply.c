@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "json/members.h"
 #include "json/scan.h"
+#include "scenario/actions.h"
 #include "scenario/main-options.h"
 #include "scenario/presentation.h"
 #include "scenario/warnings.h"
@@ -95,18 +96,6 @@ set_mix (QuoJson       **scenario,
   quo_json_replace (scenario, "clients", clients);
 }
 
-/* Whether every protocol accepts the action. */
-static gboolean
-is_general (const QuoJson *action)
-{
-  static const char * const general[] = {
-    "crash", "restart", "pause", "resume", "partition", "isolate", "cut", "restore",
-    "heal", "loss", "skew", "lose-disk", "set-link", "read", "write", NULL
-  };
-
-  return g_strv_contains (general, quo_json_get_text (action, "do"));
-}
-
 /* A node without a region gets a region of its own. */
 static const char *
 region_of (const QuoJson *nodes,
@@ -193,7 +182,7 @@ add_script (QuoJson       **scenario,
         {
           const QuoJson *action = quo_json_nth (part, j);
 
-          if (parts[i] == pattern || is_general (action))
+          if (parts[i] == pattern || quo_action_spec (quo_json_get_text (action, "do"))->is_general)
             quo_json_append (script, quo_json_ref (action));
           else if (failback != NULL
                    && g_str_equal (quo_json_get_text (action, "do"), QUO_SPECTRUM_FAILBACK))

@@ -3,6 +3,7 @@
 #include "scenario/attempt.h"
 
 #include "base/gettext.h"
+#include "scenario/actions.h"
 #include "scenario/form/canonical.h"
 #include "scenario/lesson-private.h"
 #include "scenario/scenario-private.h"
@@ -11,8 +12,6 @@
 
 #define NOT_FOUND G_MAXUINT
 
-/* These only end a fault, so every task allows them. */
-static const char *const repairs[] = { "restart", "resume", "restore", "heal", "deliver", NULL };
 static const char *const crashes[] = { "crash", "lose-disk", NULL };
 
 static const QuoJson *
@@ -77,7 +76,7 @@ quo_scenario_task_allows (QuoScenario *self, const char *action_id)
     if (g_str_equal (quo_json_get_text (quo_json_nth (solution, i), "do"), action_id))
       return TRUE;
   return quo_scenario_name_fault_kind (self, action_id) != NULL
-         || g_strv_contains (repairs, action_id)
+         || quo_action_spec (action_id)->is_repair
          || is_listed (get_task_member (self, "allows"), action_id);
 }
 
@@ -280,7 +279,7 @@ list_allowed (QuoScenario *self)
     {
       const char *id = quo_json_get_text (quo_json_nth (solution, i), "do");
 
-      if (quo_scenario_name_fault_kind (self, id) == NULL && !g_strv_contains (repairs, id)
+      if (quo_scenario_name_fault_kind (self, id) == NULL && !quo_action_spec (id)->is_repair
           && !is_listed (ids, id))
         quo_json_append (ids, quo_json_new_string (id));
     }

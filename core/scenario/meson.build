@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 scenario_sources = files (
+  'actions.c',
   'attempt.c',
   'captions.c',
   'controls.c',

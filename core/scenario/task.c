@@ -3,39 +3,12 @@
 /* A scenario's task, its solution and the faults that it counts. */
 
 #include "base/gettext.h"
+#include "scenario/actions.h"
 #include "scenario/faults.h"
 #include "scenario/lesson-private.h"
 #include "scenario/reader/reader-private.h"
 #include "scenario/scenario-private.h"
 #include "trace/text/describe.h"
-
-/* Actions that break nothing: they mend, or ask for what clients ask for anyway. */
-static const char * const harmless[] = {
-  "restart", "resume", "restore", "heal", "read", "write", "compare-and-set", "add",
-  "remove", "append", "transaction", "increment", "initial", NULL
-};
-
-/* The actions that are faults with any protocol. */
-static const struct
-{
-  const char *id;
-  const char *name;
-} faults[] = {
-  { "crash", NC_("fault", "crash") },
-  { "pause", NC_("fault", "pause") },
-  { "partition", NC_("fault", "partition") },
-  { "isolate", NC_("fault", "isolated node") },
-  { "cut", NC_("fault", "cut link") },
-  { "loss", NC_("fault", "message loss") },
-  { "drop", NC_("fault", "dropped message") },
-  { "delay", NC_("fault", "delayed message") },
-  { "hold", NC_("fault", "held message") },
-  { "duplicate", NC_("fault", "duplicated message") },
-  { "skew", NC_("fault", "clock skew") },
-  { "lose-disk", NC_("fault", "lost disk") },
-  { "set-link", NC_("fault", "changed link") },
-  { "fire", NC_("fault", "forced timeout") },
-};
 
 /**
  * quo_scenario_task:
@@ -95,10 +68,10 @@ quo_scenario_name_fault_kind (QuoScenario *self,
                               const char  *id)
 {
   const QuoCommandSpec *commands = self->protocol->declaration.commands;
+  const char *name = quo_action_spec (id)->fault_name;
 
-  for (guint i = 0; i < G_N_ELEMENTS (faults); i++)
-    if (g_str_equal (faults[i].id, id))
-      return g_dpgettext2 (GETTEXT_PACKAGE, "fault", faults[i].name);
+  if (name != NULL)
+    return g_dpgettext2 (GETTEXT_PACKAGE, "fault", name);
   for (guint i = 0; commands != NULL && commands[i].id != NULL; i++)
     if (commands[i].is_unsafe && g_str_equal (commands[i].id, id))
       return quo_declared_name (id);
@@ -165,7 +138,7 @@ quo_scenario_n_interventions (QuoScenario *self)
   g_return_val_if_fail (self != NULL, 0);
 
   for (guint i = 0; i < self->script->len; i++)
-    n += !g_strv_contains (harmless, quo_scenario_action_id (self, i))
+    n += !quo_action_spec (quo_scenario_action_id (self, i))->is_harmless
          && !quo_scenario_action_is_off (self, i);
 
   return n;

@@ -2,6 +2,7 @@
 
 /* "script" and "chaos": what happens to the cluster, and when. */
 
+#include "scenario/actions.h"
 #include "scenario/message-origin.h"
 #include "scenario/reader/operation.h"
 #include "scenario/reader/reader-private.h"
@@ -14,35 +15,6 @@
 #include "contract/parts.h"
 
 #include <string.h>
-
-typedef struct
-{
-  const char   *id;
-  QuoActionKind kind;
-} ActionName;
-
-static const ActionName action_names[] = {
-  { "crash", QUO_ACTION_CRASH },
-  { "restart", QUO_ACTION_RESTART },
-  { "pause", QUO_ACTION_PAUSE },
-  { "resume", QUO_ACTION_RESUME },
-  { "partition", QUO_ACTION_PARTITION },
-  { "isolate", QUO_ACTION_ISOLATE },
-  { "cut", QUO_ACTION_CUT },
-  { "restore", QUO_ACTION_RESTORE },
-  { "heal", QUO_ACTION_HEAL },
-  { "loss", QUO_ACTION_LOSS },
-  { "drop", QUO_ACTION_DROP },
-  { "delay", QUO_ACTION_DELAY },
-  { "duplicate", QUO_ACTION_DUPLICATE },
-  { "hold", QUO_ACTION_HOLD },
-  { "deliver", QUO_ACTION_DELIVER },
-  { "skew", QUO_ACTION_SKEW },
-  { "lose-disk", QUO_ACTION_LOSE_DISK },
-  { "set-link", QUO_ACTION_SET_LINK },
-  { "set-option", QUO_ACTION_SET_OPTION },
-  { "fire", QUO_ACTION_FIRE },
-};
 
 typedef struct
 {
@@ -534,20 +506,18 @@ read_item (QuoReader *reader,
 {
   const char *id = quo_reader_text (item->json, "do", "");
   int op = quo_reader_enum (quo_op_names, id);
-
-  for (guint i = 0; i < G_N_ELEMENTS (action_names); i++)
-    if (strcmp (action_names[i].id, id) == 0)
-      return read_named (reader, item, action_names[i].kind);
+  QuoActionKind kind = quo_action_spec (id)->kind;
 
   if (op >= 0)
     return quo_reader_takes (reader, quo_json_get (item->json, "do"), (QuoOpKind) op)
            && add_operation (reader, item, op, FALSE);
-  if (quo_reader_is_operation (id))
+  if (kind == QUO_ACTION_OP)
     return add_operation (reader, item, QUO_OP_READ, TRUE);
   if (strcmp (id, "initial") == 0)
     return TRUE;
 
-  return add_command (reader, item, id);
+  return kind == QUO_ACTION_COMMAND ? add_command (reader, item, id)
+                                    : read_named (reader, item, kind);
 }
 
 static int

@@ -3,20 +3,11 @@
 #include "scenario/action-sentence.h"
 
 #include "base/gettext.h"
+#include "scenario/actions.h"
 #include "scenario/text/words-private.h"
 #include "json/members.h"
 
 #include <string.h>
-
-static const struct
-{
-  const char *action, *clause;
-} clauses[] = {
-  { "crash", N_ ("{node} crashes") },       { "restart", N_ ("{node} restarts") },
-  { "pause", N_ ("{node} pauses") },        { "resume", N_ ("{node} resumes") },
-  { "isolate", N_ ("{node} is isolated") }, { "lose-disk", N_ ("{node} loses its disk") },
-  { "heal", N_ ("the network heals") },
-};
 
 /* Returns @time with four digits, or more to keep its milliseconds: "67.02 ms", "12.345 s". */
 char *
@@ -92,11 +83,9 @@ quo_scenario_action_sentence (QuoScenario *self, guint nth)
   const char *id = quo_scenario_action_id (self, nth);
   g_autoptr (QuoJson) action
     = with_rounded_times (quo_json_nth (quo_json_get (quo_scenario_json (self), "script"), nth));
-  g_autofree char *clause = NULL;
+  const char *pattern = quo_action_spec (id)->clause;
+  g_autofree char *clause = pattern != NULL ? fill_clause (_ (pattern), action) : NULL;
 
-  for (guint i = 0; i < G_N_ELEMENTS (clauses) && clause == NULL; i++)
-    if (g_str_equal (clauses[i].action, id))
-      clause = fill_clause (_ (clauses[i].clause), action);
   if (clause == NULL)
     clause = word_command (&quo_scenario_protocol (self)->declaration, id, action);
   return quo_scenario_word_action (self, action, clause);

@@ -6,6 +6,7 @@ toy = declare_dependency (
 )
 
 foreach name : [
+  'actions',
   'chaos',
   'config',
   'deliver',

@@ -7,6 +7,7 @@
 #include "document/causality.h"
 #include "document/veto.h"
 #include "run/index.h"
+#include "scenario/actions.h"
 #include "contract/conditions.h"
 #include "contract/display-names.h"
 #include "contract/meaning.h"
@@ -110,41 +111,6 @@ add_section (GMenu *menu, const char *label, GMenu *section)
   g_object_unref (section);
 }
 
-static const struct
-{
-  const char *id;
-  const char *title;
-  guint menu; /* 0: network, 1: node, 2: message, 3: client */
-} kinds[] = {
-  { "partition", NC_ ("action", "Partition"), 0 },
-  { "heal", NC_ ("action", "Heal All Links"), 0 },
-  { "cut", NC_ ("action", "Cut Link"), 0 },
-  { "restore", NC_ ("action", "Restore Link"), 0 },
-  { "set-link", NC_ ("action", "Change Link"), 0 },
-  { "loss", NC_ ("action", "Lose Messages"), 0 },
-  { "crash", NC_ ("action", "Crash"), 1 },
-  { "restart", NC_ ("action", "Restart"), 1 },
-  { "pause", NC_ ("action", "Pause"), 1 },
-  { "resume", NC_ ("action", "Resume"), 1 },
-  { "isolate", NC_ ("action", "Isolate"), 1 },
-  { "skew", NC_ ("action", "Skew Clock"), 1 },
-  { "lose-disk", NC_ ("action", "Lose Disk"), 1 },
-  { "fire", NC_ ("action", "Fire Timer"), 1 },
-  { "set-option", NC_ ("action", "Set Option"), 1 },
-  { "delay", NC_ ("action", "Delay Message"), 2 },
-  { "drop", NC_ ("action", "Drop Message"), 2 },
-  { "duplicate", NC_ ("action", "Duplicate Message"), 2 },
-  { "hold", NC_ ("action", "Hold Message"), 2 },
-  { "deliver", NC_ ("action", "Deliver Message"), 2 },
-  { "read", NC_ ("action", "Read"), 3 },
-  { "write", NC_ ("action", "Write"), 3 },
-  { "compare-and-set", NC_ ("action", "Compare and Set"), 3 },
-  { "add", NC_ ("action", "Add to Set or Counter"), 3 },
-  { "remove", NC_ ("action", "Remove"), 3 },
-  { "append", NC_ ("action", "Append"), 3 },
-  { "transaction", NC_ ("action", "Transaction"), 3 },
-};
-
 /* Scripts without Latin letters append their mnemonics in brackets. */
 char *
 quo_label_without_mnemonic (const char *label)
@@ -159,10 +125,10 @@ char *
 quo_action_title (const QuoDeclaration *declaration, const char *id)
 {
   const QuoCommandSpec *command = quo_find_command (declaration, id);
+  const char *title = quo_action_spec (id)->title;
 
-  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
-    if (g_str_equal (kinds[i].id, id))
-      return g_strdup (g_dpgettext2 (GETTEXT_PACKAGE, "action", kinds[i].title));
+  if (title != NULL)
+    return g_strdup (g_dpgettext2 (GETTEXT_PACKAGE, "action", title));
   if (quo_action_is_veto (declaration, id))
     return g_strdup (_ ("Vote No"));
   if (quo_command_is_for_leader (command))
@@ -241,20 +207,17 @@ quo_action_list_alternatives (const QuoDeclaration *declaration, const char *id)
 {
   const QuoCommandSpec *command = quo_find_command (declaration, id);
   g_autoptr (GStrvBuilder) ids = g_strv_builder_new ();
-  guint menu = G_MAXUINT;
+  QuoActionMenu menu = command == NULL ? quo_action_spec (id)->menu : QUO_MENU_NONE;
 
-  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
-    if (command == NULL && g_str_equal (kinds[i].id, id))
-      menu = kinds[i].menu;
-  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
-    if (kinds[i].menu == menu && takes (declaration, kinds[i].id))
-      g_strv_builder_add (ids, kinds[i].id);
+  for (const QuoActionSpec *spec = quo_action_specs; spec->id != NULL; spec++)
+    if (menu != QUO_MENU_NONE && spec->menu == menu && takes (declaration, spec->id))
+      g_strv_builder_add (ids, spec->id);
   for (const QuoCommandSpec *each = declaration->commands; command != NULL && each->id != NULL;
        each++)
     if (quo_command_is_membership (each) == quo_command_is_membership (command)
         && quo_command_is_for_leader (each) == quo_command_is_for_leader (command))
       g_strv_builder_add (ids, each->id);
-  if (command == NULL && menu == G_MAXUINT)
+  if (command == NULL && menu == QUO_MENU_NONE)
     g_strv_builder_add (ids, id);
   return g_strv_builder_end (ids);
 }
@@ -272,10 +235,10 @@ quo_add_action_menu_new (QuoDocument *document)
     {
       g_autoptr (GMenu) items = g_menu_new ();
 
-      for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
-        if (kinds[i].menu == part && takes (declaration, kinds[i].id))
-          add_question (items, declaration, kinds[i].id, NULL);
-      if (part == 0)
+      for (const QuoActionSpec *spec = quo_action_specs; spec->id != NULL; spec++)
+        if (spec->menu == part && takes (declaration, spec->id))
+          add_question (items, declaration, spec->id, NULL);
+      if (part == QUO_MENU_NETWORK)
         g_menu_append_section (menu, NULL, G_MENU_MODEL (items));
       else if (g_menu_model_get_n_items (G_MENU_MODEL (items)) > 0)
         g_menu_append_submenu (rest, titles[part], G_MENU_MODEL (items));

@@ -8,6 +8,7 @@
 #include "base/gettext.h"
 #include "diagram/shared/wrap.h"
 #include "run/traits.h"
+#include "scenario/actions.h"
 #include "sim/results/misses.h"
 #include "trace/links.h"
 
@@ -30,10 +31,7 @@ quo_stop_free (gpointer data)
 static QuoStyle
 action_style (const char *id)
 {
-  static const char * const faults[] = { "heal", "restart", "resume", "restore", "crash", "pause",
-                                         "partition", "isolate", "cut", "drop", "lose-disk", NULL };
-
-  return id != NULL && g_strv_contains (faults, id) ? QUO_STYLE_WARN : QUO_STYLE_TEXT_MUTED;
+  return quo_action_spec (id)->is_prominent ? QUO_STYLE_WARN : QUO_STYLE_TEXT_MUTED;
 }
 
 /* Adds a line across with @text, which is wrapped. Zoomed out it is only a line. */
@@ -141,7 +139,7 @@ add_action (QuoSequence *self,
     return;
   const char *id = quo_scenario_action_id (scenario, action.what);
   /* An operation is drawn as its request, and needs no line. */
-  if (id != NULL && (g_strv_contains (quo_op_names, id) || g_str_equal (id, "increment")))
+  if (quo_action_spec (id)->kind == QUO_ACTION_OP)
     return;
   guint64 thing = quo_thing_id (QUO_THING_ACTION, action.what);
   g_autofree char *text = quo_scenario_action_text (scenario, action.what);
