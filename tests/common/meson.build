@@ -4,6 +4,7 @@ test_common = declare_dependency (
   link_with: static_library (
     'test-common',
     'generated.c',
+    'protocol-table.c',
     'scenario-fixture.c',
     'schedules-judge.c',
     'schedules.c',

@@ -569,7 +569,7 @@ test_all_faults (gconstpointer data)
   const QuoProtocol *protocol = data;
   const QuoFaultSpec *declared = protocol->declaration.faults;
 
-  for (guint i = 0; declared[i].id != NULL; i++)
+  for (guint i = 0; declared != NULL && declared[i].id != NULL; i++)
     if (!g_ptr_array_find_with_equal_func (known_faults, declared[i].id, g_str_equal,
                                            NULL))
       g_test_fail_printf ("%s is looked for in no schedule", declared[i].id);

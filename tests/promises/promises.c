@@ -5,9 +5,10 @@
 #define QUIET QUO_SECOND
 
 static JsonNode *
-read_file (const char *file)
+read_surroundings (void)
 {
-  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "promises", file, NULL);
+  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "promises",
+                                                 "surroundings.json", NULL);
   g_autoptr (JsonParser) parser = json_parser_new ();
   g_autoptr (GError) error = NULL;
 
@@ -15,20 +16,6 @@ read_file (const char *file)
   g_assert_no_error (error);
 
   return json_parser_steal_root (parser);
-}
-
-/**
- * promises_load:
- * @file: a table
- *
- * Returns: (transfer full): its rows
- */
-JsonArray *
-promises_load (const char *file)
-{
-  g_autoptr (JsonNode) root = read_file (file);
-
-  return json_node_dup_array (root);
 }
 
 /* Members of @from take the place of those of @to; a workload is joined. */
@@ -56,10 +43,10 @@ join (JsonObject *to,
  * Returns: (transfer full): the row in the common surroundings
  */
 QuoScenario *
-promises_scenario (JsonObject *row,
-                   const char *fault)
+promises_scenario (const ProtocolRow *row,
+                   const char        *fault)
 {
-  g_autoptr (JsonNode) root = read_file ("surroundings.json");
+  g_autoptr (JsonNode) root = read_surroundings ();
   JsonObject *scenario = json_node_get_object (root);
   JsonArray *clients = json_object_get_array_member (scenario, "clients");
   g_autofree char *text = NULL;
@@ -67,10 +54,12 @@ promises_scenario (JsonObject *row,
   QuoScenario *made;
 
   for (guint i = 0; i < json_array_get_length (clients); i++)
-    if (json_object_has_member (row, "client"))
+    if (json_object_has_member (row->members, "client"))
       join (json_array_get_object_element (clients, i),
-            json_object_get_object_member (row, "client"));
-  join (scenario, json_object_get_object_member (row, "scenario"));
+            json_object_get_object_member (row->members, "client"));
+  json_object_set_string_member (scenario, "protocol", row->protocol);
+  if (json_object_has_member (row->members, "scenario"))
+    join (scenario, json_object_get_object_member (row->members, "scenario"));
   if (fault != NULL)
     json_object_set_string_member (scenario, "fault", fault);
 

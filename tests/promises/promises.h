@@ -2,18 +2,18 @@
 #pragma once
 
 /*
- * Runs that are judged by what clients saw alone. A row of a table says which
- * protocol, how it is set and who asks for what; faults.json and promises.json have
- * such rows. What is common to all, the faults above all, is in surroundings.json.
+ * Runs that are judged by what clients saw alone. A row under "promises" or
+ * "noticed-faults" in a protocol's table says how it is set and who asks for what.
+ * What is common to all, the faults above all, is in surroundings.json.
  */
 
+#include "common/protocol-table.h"
 #include "run/run.h"
 
 G_BEGIN_DECLS
 
-JsonArray   *promises_load     (const char   *file);
-QuoScenario *promises_scenario (JsonObject   *row,
-                                const char   *fault);
+QuoScenario *promises_scenario (const ProtocolRow *row,
+                                const char        *fault);
 void         promises_options  (JsonObject      *row,
                                 QuoCheckOptions *ret_options);
 QuoVerdict  *promises_judge    (QuoScenario           *scenario,

@@ -3,14 +3,14 @@
 /*
  * Deliberate faults of a consistency kind, found by what clients saw and no invariant:
  * a general model is violated in one of the first 200 schedules, and in the same
- * schedule without the fault it holds. Where a fault needs rarer luck, the table says
- * from which seed on some schedule has it. Where no model can tell it from what is
- * allowed, the table says why.
+ * schedule without the fault it holds. Where a fault needs rarer luck, its row under
+ * "noticed-faults" in the protocol's table says from which seed on some schedule has it.
+ * Where no model can tell it from what is allowed, "unnoticed-faults" says why.
  */
 
 #include "promises.h"
 
-#include "common/sample.h"
+#include "base/each.h"
 #include "common/schedules.h"
 
 #define N_TRIES_MAX 200
@@ -66,11 +66,11 @@ test_fault (gconstpointer data)
 }
 
 static void
-add_row (JsonObject *row)
+add_row (const ProtocolRow *row)
 {
-  JsonObject *faults = json_object_get_object_member (row, "faults");
+  JsonObject *faults = json_object_get_object_member (row->members, "faults");
   g_autoptr (QuoScenario) scenario = promises_scenario (row, NULL);
-  const char *model = json_object_get_string_member (row, "model");
+  const char *model = json_object_get_string_member (row->members, "model");
   JsonObjectIter iter;
   const char *id;
   JsonNode *from;
@@ -79,8 +79,7 @@ add_row (JsonObject *row)
   while (json_object_iter_next (&iter, &id, &from))
     {
       g_autofree char *path = g_strdup_printf (
-        "/promises/faults/%s/%s-breaks-%s",
-        quo_scenario_protocol (scenario)->declaration.id, id, model);
+        "/promises/faults/%s/%s-breaks-%s", row->protocol, id, model);
       Fault *self = g_new (Fault, 1);
 
       *self = (Fault) {
@@ -91,36 +90,28 @@ add_row (JsonObject *row)
         .from = (guint64) json_node_get_int (from),
         .is_rare = json_node_get_int (from) > 1,
       };
-      promises_options (row, &self->options);
+      promises_options (row->members, &self->options);
       g_test_add_data_func_full (path, self, test_fault, free_fault);
     }
 }
 
 static gboolean
-is_listed (JsonArray  *rows,
-           const char *protocol,
+is_listed (const char *protocol,
            const char *fault)
 {
-  for (guint i = 0; i < json_array_get_length (rows); i++)
-    {
-      JsonObject *row = json_array_get_object_element (rows, i);
-      gboolean is_unnoticed = json_object_has_member (row, "unnoticed");
-      JsonObject *of = is_unnoticed ? row
-                                    : json_object_get_object_member (row, "scenario");
+  g_autoptr (GArray) rows = protocol_table_rows (protocol, "noticed-faults");
+  JsonNode *unnoticed = json_object_get_member (protocol_table (protocol), "unnoticed-faults");
 
-      if (g_str_equal (json_object_get_string_member (of, "protocol"), protocol)
-          && json_object_has_member (json_object_get_object_member (
-                                       row, is_unnoticed ? "unnoticed" : "faults"),
-                                     fault))
-        return TRUE;
-    }
+  quo_each (const ProtocolRow, row, rows)
+    if (json_object_has_member (json_object_get_object_member (row->members, "faults"), fault))
+      return TRUE;
 
-  return FALSE;
+  return unnoticed != NULL && json_object_has_member (json_node_get_object (unnoticed), fault);
 }
 
 /* A new fault needs a row, or a reason. */
 static void
-test_all_faults (gconstpointer data)
+test_all_faults (void)
 {
   const QuoProtocol * const *protocols = quo_protocols ();
 
@@ -132,8 +123,10 @@ test_all_faults (gconstpointer data)
       if (d->ops == 0 || d->ops == QUO_TAKES (QUO_OP_READ))
         continue;
       for (guint k = 0; d->faults != NULL && d->faults[k].id != NULL; k++)
-        if (!is_listed ((JsonArray *) data, d->id, d->faults[k].id))
-          g_test_fail_printf ("%s of %s is in no row", d->faults[k].id, d->id);
+        if (!is_listed (d->id, d->faults[k].id))
+          protocol_table_fail (d->id, "noticed-faults",
+                               "needs a row for \"%s\", unless \"unnoticed-faults\" gives a reason",
+                               d->faults[k].id);
     }
 }
 
@@ -141,18 +134,16 @@ int
 main (int    argc,
       char **argv)
 {
-  g_autoptr (JsonArray) rows = NULL;
+  g_autoptr (GArray) rows = NULL;
 
   schedules_init (&argc, &argv, 1);
   is_full = argc > 1 && g_str_equal (argv[1], "full");
 
-  rows = promises_load ("faults.json");
-  for (guint i = 0; i < json_array_get_length (rows); i++)
-    if (!json_object_has_member (json_array_get_object_element (rows, i), "unnoticed")
-        && (is_full || sample_has (i, 3)))
-      add_row (json_array_get_object_element (rows, i));
-  g_test_add_data_func ("/promises/faults/every-declared-fault-is-there", rows,
-                        test_all_faults);
+  rows = protocol_table_all_rows ("noticed-faults");
+  quo_each (const ProtocolRow, row, rows)
+    if (is_full || protocol_row_is_checked (row))
+      add_row (row);
+  g_test_add_func ("/promises/faults/every-declared-fault-is-there", test_all_faults);
 
   return g_test_run ();
 }

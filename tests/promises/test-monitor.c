@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The monitor and the checker agree on stale reads, for every protocol and mode in the table of
- * promises. An invariant is exercised in some busy run, and not in an idle one. */
+/* The monitor and the checker agree on stale reads, for every protocol and mode under "promises"
+ * in the tables. An invariant is exercised in some busy run, and not in an idle one. */
 
 #include "promises.h"
 #include "sim/node/caps.h"
 
+#include "base/each.h"
 #include "check/search/stale-reads.h"
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
@@ -139,7 +140,7 @@ test_exercised (gconstpointer data)
   const QuoDeclaration *declaration = data;
   g_autofree char *member = g_strdup_printf ("\"protocol\": \"%s\"", declaration->id);
   g_autoptr (GPtrArray) paths = scenario_paths ("scenarios");
-  g_autoptr (JsonArray) rows = promises_load ("promises.json");
+  g_autoptr (GArray) rows = protocol_table_rows (declaration->id, "promises");
   guint32 missing = 0;
 
   for (guint i = 0; declaration->invariants[i].id != NULL; i++)
@@ -154,17 +155,29 @@ test_exercised (gconstpointer data)
       if (strstr (text, member) != NULL)
         missing &= ~find_exercised (scenario_run_text (text));
     }
-  for (guint i = 0; i < json_array_get_length (rows) && missing != 0; i++)
+  for (guint i = 0; i < rows->len && missing != 0; i++)
     {
       g_autoptr (QuoScenario) scenario
-        = promises_scenario (json_array_get_object_element (rows, i), NULL);
+        = promises_scenario (&g_array_index (rows, ProtocolRow, i), NULL);
 
-      if (&quo_scenario_protocol (scenario)->declaration == declaration)
-        missing &= ~find_exercised (scenario_run (scenario));
+      missing &= ~find_exercised (scenario_run (scenario));
     }
   for (guint i = 0; declaration->invariants[i].id != NULL; i++)
     if ((missing >> i & 1) != 0)
       g_test_fail_printf ("no scenario exercises %s", declaration->invariants[i].id);
+}
+
+/* For example, the first primary and its epoch are known from the start. */
+static gboolean
+is_exercised_at_start (const char *protocol, const char *invariant)
+{
+  JsonNode *node = json_object_get_member (protocol_table (protocol), "exercised-at-start");
+
+  for (guint i = 0; node != NULL && i < json_array_get_length (json_node_get_array (node)); i++)
+    if (g_str_equal (json_array_get_string_element (json_node_get_array (node), i), invariant))
+      return TRUE;
+
+  return FALSE;
 }
 
 /* In its first microsecond, a cluster does nothing that an invariant could be about. */
@@ -176,13 +189,14 @@ test_idle (gconstpointer data)
     "{ \"quorate\": 1, \"protocol\": \"%s\", \"until\": \"1us\", \"nodes\": [\"A\", \"B\", \"C\","
     "  \"D\", \"E\", \"F\"] }",
     declaration->id);
-  /* The first primary and its epoch are known from the start. */
-  static const char *const initial[] = { "one-primary-per-epoch", "epoch-forward", NULL };
   guint32 found = find_exercised (scenario_run_text (text));
 
   for (guint i = 0; declaration->invariants[i].id != NULL; i++)
-    if ((found >> i & 1) != 0 && !g_strv_contains (initial, declaration->invariants[i].id))
-      g_test_fail_printf ("%s is exercised", declaration->invariants[i].id);
+    if ((found >> i & 1) != 0
+        && !is_exercised_at_start (declaration->id, declaration->invariants[i].id))
+      protocol_table_fail (declaration->id, "exercised-at-start",
+                           "does not list \"%s\", which an idle cluster exercises",
+                           declaration->invariants[i].id);
 }
 
 int
@@ -190,15 +204,14 @@ main (int argc, char **argv)
 {
   schedules_init (&argc, &argv, N_SCHEDULES);
 
-  g_autoptr (JsonArray) rows = promises_load ("promises.json");
+  g_autoptr (GArray) rows = protocol_table_all_rows ("promises");
 
-  for (guint i = 0; i < json_array_get_length (rows); i++)
+  quo_each (const ProtocolRow, row, rows)
     {
-      JsonObject *row = json_array_get_object_element (rows, i);
       QuoScenario *scenario = promises_scenario (row, NULL);
-      g_autofree char *path = g_strdup_printf ("/promises/stale-reads/%s/%s",
-                                               quo_scenario_protocol (scenario)->declaration.id,
-                                               json_object_get_string_member (row, "mode"));
+      g_autofree char *path
+        = g_strdup_printf ("/promises/stale-reads/%s/%s", row->protocol,
+                           json_object_get_string_member (row->members, "mode"));
 
       g_test_add_data_func_full (path, scenario, test_agreement,
                                  (GDestroyNotify) quo_scenario_unref);

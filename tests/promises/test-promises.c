@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /*
- * The table of promises: what each protocol promises its clients, in each of its
- * modes, under crashes, pauses, partitions, one-way cuts and loss. Three-phase commit
+ * The key "promises" of a table: what the protocol promises its clients, in each of
+ * its modes, under crashes, pauses, partitions, one-way cuts and loss. Three-phase commit
  * promises nothing to a network that loses or parts: only nodes fail there. The judge
  * knows no protocol: it sees what clients asked for and what they were told.
  */
 
 #include "promises.h"
 
+#include "base/each.h"
 #include "common/sample.h"
 #include "common/schedules.h"
 
@@ -90,9 +91,9 @@ test_not_kept (gconstpointer data)
 }
 
 static void
-add_row (JsonObject *row)
+add_row (const ProtocolRow *row)
 {
-  JsonObject *promises = json_object_get_object_member (row, "promises");
+  JsonObject *promises = json_object_get_object_member (row->members, "promises");
   g_autoptr (QuoScenario) scenario = promises_scenario (row, NULL);
   JsonObjectIter iter;
   const char *id;
@@ -103,13 +104,13 @@ add_row (JsonObject *row)
     {
       gboolean is_kept = g_str_equal (json_node_get_string (verdict), "holds");
       g_autofree char *path = g_strdup_printf (
-        "/promises/%s/%s/%s%s", quo_scenario_protocol (scenario)->declaration.id,
-        json_object_get_string_member (row, "mode"), is_kept ? "" : "not-", id);
+        "/promises/%s/%s/%s%s", row->protocol,
+        json_object_get_string_member (row->members, "mode"), is_kept ? "" : "not-", id);
       Promise *self = g_new (Promise, 1);
 
       self->scenario = quo_scenario_ref (scenario);
       self->model = promises_model (id);
-      promises_options (row, &self->options);
+      promises_options (row->members, &self->options);
       g_test_add_data_func_full (path, self, is_kept ? test_kept : test_not_kept,
                                  free_promise);
     }
@@ -117,25 +118,16 @@ add_row (JsonObject *row)
 
 /* Who keeps something for clients promises them something. */
 static void
-test_all_protocols (gconstpointer data)
+test_all_protocols (void)
 {
-  JsonArray *rows = (JsonArray *) data;
   const QuoProtocol * const *protocols = quo_protocols ();
 
   for (guint i = 0; protocols[i] != NULL; i++)
     {
-      const char *id = protocols[i]->declaration.id;
-      gboolean is_there = protocols[i]->declaration.ops == 0
-                          || protocols[i]->declaration.has_programs
-                          || protocols[i]->declaration.ops == QUO_TAKES (QUO_OP_READ);
+      const QuoDeclaration *d = &protocols[i]->declaration;
 
-      for (guint k = 0; k < json_array_get_length (rows) && !is_there; k++)
-        is_there = g_str_equal (
-          id, json_object_get_string_member (
-                json_object_get_object_member (json_array_get_object_element (rows, k),
-                                               "scenario"), "protocol"));
-      if (!is_there)
-        g_test_fail_printf ("%s has no row in tests/promises/promises.json", id);
+      if (d->ops != 0 && d->ops != QUO_TAKES (QUO_OP_READ) && !d->has_programs)
+        protocol_table_require_rows (d->id, "promises", "clients can write");
     }
 }
 
@@ -143,15 +135,14 @@ int
 main (int    argc,
       char **argv)
 {
-  g_autoptr (JsonArray) rows = NULL;
+  g_autoptr (GArray) rows = NULL;
 
   schedules_init (&argc, &argv, N_SCHEDULES);
 
-  rows = promises_load ("promises.json");
-  for (guint i = 0; i < json_array_get_length (rows); i++)
-    add_row (json_array_get_object_element (rows, i));
-  g_test_add_data_func ("/promises/every-protocol-with-clients-is-there", rows,
-                        test_all_protocols);
+  rows = protocol_table_all_rows ("promises");
+  quo_each (const ProtocolRow, row, rows)
+    add_row (row);
+  g_test_add_func ("/promises/every-protocol-with-clients-is-there", test_all_protocols);
 
   return g_test_run ();
 }

@@ -9,16 +9,12 @@ from collections import Counter
 from pathlib import Path
 
 import generator
+import protocol_table
 from command import cli, contains, run_claims
 from tap import same
 
 SECOND = 10**9
 UNKNOWN_SHARE_MAX = 0.03
-
-# With these options, a protocol starts no work of its own after the script.
-NO_LOAD = {'saga': {'sagas': 0}, 'lease-lock': {'rest-time': '0s'},
-           'chandy-lamport': {'snapshot-interval': '0s', 'transfer-interval': '0s'},
-           'causal-broadcast': {'broadcast-rate': 0}}
 
 DAMAGE = {'lost-write', 'lost-update', 'discarded-write', 'wrong-value', 'wrongly-declared-failed',
           'mixed-decisions', 'two-choices', 'two-holders'}
@@ -52,7 +48,8 @@ def without_later_load(original):
             client['workload']['stop'] = f'{stop}ms'
     for chaos in scenario.get('chaos', []):
         chaos['to'] = scenario['until']
-    scenario['options'] = {**scenario.get('options', {}), **NO_LOAD.get(scenario['protocol'], {})}
+    no_load = protocol_table.load(scenario['protocol']).get('no-load-options', {})
+    scenario['options'] = {**scenario.get('options', {}), **no_load}
     if scenario['protocol'] == 'saga':
         scenario.setdefault('script', []).append(
             {'at': scenario['until'], 'do': 'begin', 'node': scenario['nodes'][0]})

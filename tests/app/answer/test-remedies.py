@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 import generator
+import protocol_table
 from command import DATA, cli, contains, run_claims
 from remedy_cases import OF_CLIENTS, OF_PROTOCOLS, SLOW_LINK, act, clients, cluster, read, write
 from tap import same, sample_size
@@ -134,7 +135,9 @@ def varied_remedies_do_what_they_say():
 def every_declared_remedy_has_a_case():
     for protocol in generator.protocol_ids():
         declared = {each['id'] for each in generator.describe(protocol)['remedies']}
-        same(declared - set(OF_CLIENTS), set(OF_PROTOCOLS.get(protocol, {})))
+        needed, listed = declared - set(OF_CLIENTS), set(OF_PROTOCOLS[protocol])
+        assert listed == needed, (f'{protocol_table.describe_key(protocol, "remedies")} needs '
+                                  f'cases for {sorted(needed)}, but has {sorted(listed)}')
     contains(cli('describe', 'raft').out, 'Remedies', 'read-index')
 
 

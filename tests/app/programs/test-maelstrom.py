@@ -10,6 +10,7 @@ import shutil
 import sys
 from pathlib import Path
 
+import protocol_table
 import tap
 from command import DATA, cli, contains, run_claims, write_variant
 from tap import same
@@ -242,9 +243,10 @@ def shrinking_keeps_the_workload():
 
 def shrinking_keeps_an_option_that_selects_the_failure():
     """With the default of "reads", this bug causes a stale read at another node."""
-    rows = load(Path(__file__).parents[2] / 'core' / 'explore' / 'searches.json')
+    rows = protocol_table.load('chain-replication')['searches']
     scenario = next(row['scenario'] for row in rows if row['faults'][0] == 'ack-at-head')
-    Path('chain.json').write_text(json.dumps({'quorate': 1, 'fault': 'ack-at-head', **scenario}))
+    Path('chain.json').write_text(json.dumps(
+        {'quorate': 1, 'fault': 'ack-at-head', 'protocol': 'chain-replication', **scenario}))
     same(search('chain.json', status=3).json['options'], {'reads': 'any'})
 
 

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /*
- * The search against every deliberate fault of every protocol. searches.json says in which
- * surroundings a fault can show: options and what clients ask for, and nothing that goes
- * wrong. The ordinary suite takes one fault of each protocol. With "full", as a benchmark,
- * it takes all and prints a table: runs until the first violation, faults that are left, operations that
- * are left, seconds of all processors together, and what is violated.
+ * The search against every deliberate fault of every protocol. The key "searches" of its
+ * table says in which surroundings a fault can show: options and what clients ask for, and
+ * nothing that goes wrong. The ordinary suite takes one fault of each protocol. With "full",
+ * as a benchmark, it takes all and prints a table: runs until the first violation, faults
+ * that are left, operations that are left, seconds of all processors together, and what is
+ * violated.
  */
 
 #include "common/expected.h"
@@ -13,7 +14,8 @@
 
 #include "answer/experiment/investigate.h"
 #include "answer/observe/grades.h"
-#include "common/sample.h"
+#include "base/each.h"
+#include "common/protocol-table.h"
 #include "common/scenario-fixture.h"
 #include "run/run.h"
 #include "scenario/faults.h"
@@ -29,35 +31,21 @@
 
 typedef struct
 {
-  char       *fault;
-  JsonObject *row;
+  const char        *fault;
+  const ProtocolRow *row;
 } Search;
 
 static gboolean is_full;
 static guint n_done;
 static guint n_found;
 
-static JsonNode *
-load_rows (void)
-{
-  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "core", "explore",
-                                                 "searches.json", NULL);
-  g_autoptr (JsonParser) parser = json_parser_new ();
-  g_autoptr (GError) error = NULL;
-
-  json_parser_load_from_file (parser, path, &error);
-  g_assert_no_error (error);
-
-  return json_parser_steal_root (parser);
-}
-
 static QuoScenario *
 scenario_of (const Search *self)
 {
-  JsonNode *scenario = json_object_get_member (self->row, "scenario");
-  g_autofree char *text = json_to_string (scenario, FALSE);
-  g_autofree char *whole = g_strdup_printf ("{ \"quorate\": 1, \"fault\": \"%s\", %s",
-                                            self->fault, text + 1);
+  g_autofree char *text = protocol_table_text (self->row->members, "scenario");
+  g_autofree char *whole = g_strdup_printf (
+    "{ \"quorate\": 1, \"fault\": \"%s\", \"protocol\": \"%s\", %s",
+    self->fault, self->row->protocol, text + 1);
   g_autoptr (GError) error = NULL;
   QuoScenario *made = quo_scenario_new_from_data (self->fault, whole, strlen (whole),
                                                   &error);
@@ -126,8 +114,8 @@ test_search (gconstpointer data)
   clock_t begun = clock ();
   QuoSearchPlan plan = {
     .scenario = scenario, .seed = 1, .n_runs = is_full ? N_RUNS_FULL : N_RUNS,
-    .failures = failures_of (self->row),
-    .only = json_object_get_string_member_with_default (self->row, "for", NULL),
+    .failures = failures_of (self->row->members),
+    .only = json_object_get_string_member_with_default (self->row->members, "for", NULL),
   };
 
   g_assert_true (quo_search (&plan, NULL, NULL, NULL, &found, &error));
@@ -160,10 +148,27 @@ nine_of_ten_are_found_and_small (void)
   g_assert_cmpfloat (n_found, >=, SHARE * n_done);
 }
 
-static void
-every_declared_fault_is_in_the_table (gconstpointer data)
+static gboolean
+is_listed (const char *protocol,
+           const char *fault)
 {
-  GHashTable *known = (GHashTable *) data;
+  g_autoptr (GArray) rows = protocol_table_rows (protocol, "searches");
+
+  quo_each (const ProtocolRow, row, rows)
+    {
+      JsonArray *faults = json_object_get_array_member (row->members, "faults");
+
+      for (guint i = 0; i < json_array_get_length (faults); i++)
+        if (g_str_equal (json_array_get_string_element (faults, i), fault))
+          return TRUE;
+    }
+
+  return FALSE;
+}
+
+static void
+every_declared_fault_is_in_the_table (void)
+{
   const QuoProtocol * const *protocols = quo_protocols ();
 
   for (guint i = 0; protocols[i] != NULL; i++)
@@ -171,50 +176,30 @@ every_declared_fault_is_in_the_table (gconstpointer data)
       const QuoDeclaration *d = &protocols[i]->declaration;
 
       for (guint k = 0; d->faults != NULL && d->faults[k].id != NULL; k++)
-        {
-          g_autofree char *id = g_strconcat (d->id, "/", d->faults[k].id, NULL);
-
-          if (!g_hash_table_contains (known, id))
-            g_test_fail_printf ("%s is not in searches.json", id);
-        }
+        if (!is_listed (d->id, d->faults[k].id))
+          protocol_table_fail (d->id, "searches", "needs a row for \"%s\"", d->faults[k].id);
     }
 }
 
 static void
-search_free (gpointer data)
+add_row (const ProtocolRow *row)
 {
-  Search *self = data;
-
-  g_free (self->fault);
-  json_object_unref (self->row);
-  g_free (self);
-}
-
-static void
-add_row (JsonObject *row,
-         GHashTable *known)
-{
-  JsonArray *faults = json_object_get_array_member (row, "faults");
-  const char *protocol = json_object_get_string_member (
-    json_object_get_object_member (row, "scenario"), "protocol");
-  static guint n_protocols;
-  gboolean is_sample = g_hash_table_add (known, g_strdup (protocol))
-                       && sample_has (n_protocols++, 3);
+  JsonArray *faults = json_object_get_array_member (row->members, "faults");
+  gboolean is_sample = row->index == 0 && protocol_row_is_checked (row);
 
   for (guint i = 0; i < json_array_get_length (faults); i++)
     {
       const char *fault = json_array_get_string_element (faults, i);
-      char *id = g_strconcat (protocol, "/", fault, NULL);
-      g_autofree char *path = g_strconcat ("/core/explore/searches/", id, NULL);
+      g_autofree char *path = g_strdup_printf ("/core/explore/searches/%s/%s",
+                                               row->protocol, fault);
 
-      g_hash_table_add (known, id);
       if (!is_full && (!is_sample || i > 0))
         continue;
 
       Search *self = g_new (Search, 1);
 
-      *self = (Search) { g_strdup (fault), json_object_ref (row) };
-      g_test_add_data_func_full (path, self, test_search, search_free);
+      *self = (Search) { fault, row };
+      g_test_add_data_func_full (path, self, test_search, g_free);
     }
 }
 
@@ -222,20 +207,18 @@ int
 main (int   argc,
       char *argv[])
 {
-  g_autoptr (GHashTable) known = g_hash_table_new_full (g_str_hash, g_str_equal, g_free,
-                                                        NULL);
-  g_autoptr (JsonNode) rows = NULL;
+  g_autoptr (GArray) rows = NULL;
 
   g_test_init (&argc, &argv, NULL);
   is_full = argc > 1 && g_str_equal (argv[1], "full");
-  rows = load_rows ();
-  for (guint i = 0; i < json_array_get_length (json_node_get_array (rows)); i++)
-    add_row (json_array_get_object_element (json_node_get_array (rows), i), known);
+  rows = protocol_table_all_rows ("searches");
+  quo_each (const ProtocolRow, row, rows)
+    add_row (row);
   if (is_full)
     g_test_add_func ("/core/explore/searches/nine-of-ten-are-found-and-small",
                      nine_of_ten_are_found_and_small);
-  g_test_add_data_func ("/core/explore/searches/every-declared-fault-is-in-the-table",
-                        known, every_declared_fault_is_in_the_table);
+  g_test_add_func ("/core/explore/searches/every-declared-fault-is-in-the-table",
+                   every_declared_fault_is_in_the_table);
 
   return g_test_run ();
 }

@@ -3,61 +3,32 @@
 /* Runs every protocol with replicas under chaos, and compares the monitor with the replayed
  * stores. */
 
+#include "base/each.h"
+#include "common/protocol-table.h"
 #include "common/replay.h"
 #include "common/scenario-fixture.h"
 #include "protocol/protocol.h"
 
+#define KEY     "monitor-contents"
 #define N_SEEDS 12
 #define N_NODES 4
 
-typedef struct
-{
-  const char *protocol;
-  const char *options;
-  const char *mix;
-  gboolean is_safe; /* it never loses an acknowledged write while its disks last */
-} Setup;
-
-#define REGISTER "\"read\": 1, \"write\": 3"
-
-static const Setup setups[] = {
-  { "best-effort", "", REGISTER, TRUE },
-  { "best-effort", "\"writers\": \"any\"", REGISTER, FALSE },
-  { "causal-broadcast", "", REGISTER, FALSE },
-  { "causal-broadcast", "\"order\": \"total\"", REGISTER, FALSE },
-  { "causal-store", "", REGISTER, FALSE },
-  { "chain-replication", "", REGISTER, TRUE },
-  { "gossip", "", REGISTER ", \"remove\": 1", FALSE },
-  { "multi-paxos", "", REGISTER, TRUE },
-  { "primary-backup", "", REGISTER, TRUE },
-  { "primary-backup", "\"replication\": \"semi-synchronous\"", REGISTER, TRUE },
-  { "primary-backup", "\"replication\": \"asynchronous\", \"fail-over-loss\": \"accepted\"",
-    REGISTER, FALSE },
-  { "quorum-store", "", REGISTER ", \"remove\": 1", TRUE },
-  { "quorum-store", "\"conflicts\": \"siblings\", \"sloppy-quorum\": true", REGISTER, TRUE },
-  { "raft", "", REGISTER ", \"compare-and-set\": 1", TRUE },
-  { "raft", "\"snapshot-entries\": 5", REGISTER, TRUE },
-  /* A delayed retry gets a new timestamp, and can replace a later write. */
-  { "replicated-register", "", REGISTER, FALSE },
-  { "replicated-register", "\"type\": \"or-set\"", "\"add\": 2, \"remove\": 1", TRUE },
-  { "replicated-register", "\"type\": \"pn-counter\"", "\"add\": 1", TRUE },
-};
-
 static QuoRun *
-run_chaos (const Setup *setup, guint seed, gboolean loses_disks)
+run_chaos (const ProtocolRow *setup, guint seed, gboolean loses_disks)
 {
+  g_autofree char *options = protocol_table_text (setup->members, "options");
+  g_autofree char *mix = protocol_table_text (setup->members, "mix");
   g_autofree char *workload = g_strdup_printf (
-    "\"timeout\": \"300ms\", \"workload\": { \"rate\": \"6/s\", \"keys\": 3, \"mix\": { %s } }",
-    setup->mix);
+    "\"timeout\": \"300ms\", \"workload\": { \"rate\": \"6/s\", \"keys\": 3, \"mix\": %s }", mix);
   g_autofree char *json = g_strdup_printf (
-    "{ \"quorate\": 1, \"protocol\": \"%s\", \"options\": { %s }, \"seed\": %u, \"until\": \"8s\","
+    "{ \"quorate\": 1, \"protocol\": \"%s\", \"options\": %s, \"seed\": %u, \"until\": \"8s\","
     "  \"nodes\": { \"count\": %u }, \"disk\": { \"sync\": \"5ms\" },"
     "  \"network\": { \"latency\": { \"uniform\": [\"1ms\", \"40ms\"] }, \"loss\": 0.03 },"
     "  \"clients\": [{ \"id\": \"a\", \"at\": \"n2\", %s }, { \"id\": \"b\", \"at\": \"n4\", %s }],"
     "  \"chaos\": [{ \"do\": \"%s\", \"rate\": \"0.6/s\", \"lasts\": \"600ms\" },"
     "            { \"do\": \"pause\", \"rate\": \"0.2/s\", \"lasts\": \"700ms\" },"
     "            { \"do\": \"partition\", \"rate\": \"0.4/s\", \"lasts\": \"1200ms\" }] }",
-    setup->protocol, setup->options, seed, N_NODES, workload, workload,
+    setup->protocol, options, seed, N_NODES, workload, workload,
     loses_disks ? "lose-disk" : "crash");
 
   return scenario_run_text (json);
@@ -169,11 +140,11 @@ test_covers_all_protocols (void)
   for (guint i = 0; quo_protocols ()[i] != NULL; i++)
     {
       const QuoDeclaration *declaration = &quo_protocols ()[i]->declaration;
-      gboolean is_covered = FALSE;
 
-      for (guint k = 0; k < G_N_ELEMENTS (setups); k++)
-        is_covered |= g_str_equal (setups[k].protocol, declaration->id);
-      g_assert_cmpint (is_covered, ==, quo_monitor_is_for (declaration));
+      if (quo_monitor_is_for (declaration))
+        protocol_table_require_rows (declaration->id, KEY, "the protocol has replicas");
+      else if (json_object_has_member (protocol_table (declaration->id), KEY))
+        protocol_table_fail (declaration->id, KEY, "is only for protocols with replicas");
     }
 }
 
@@ -181,17 +152,20 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/core/monitor/contents/covers-all-protocols", test_covers_all_protocols);
-  for (guint i = 0; i < G_N_ELEMENTS (setups); i++)
-    {
-      const char *protocol = setups[i].protocol;
-      g_autofree char *exact = g_strdup_printf ("/core/monitor/contents/exact/%s-%u", protocol, i);
-      g_autofree char *quiet
-        = g_strdup_printf ("/core/monitor/contents/no-false-alert/%s-%u", protocol, i);
 
-      g_test_add_data_func (exact, &setups[i], test_divergence);
-      if (setups[i].is_safe)
-        g_test_add_data_func (quiet, &setups[i], test_no_false_alert);
+  g_autoptr (GArray) setups = protocol_table_all_rows (KEY);
+
+  g_test_add_func ("/core/monitor/contents/covers-all-protocols", test_covers_all_protocols);
+  quo_each (const ProtocolRow, setup, setups)
+    {
+      g_autofree char *exact
+        = g_strdup_printf ("/core/monitor/contents/exact/%s-%u", setup->protocol, setup->index);
+      g_autofree char *quiet = g_strdup_printf ("/core/monitor/contents/no-false-alert/%s-%u",
+                                                setup->protocol, setup->index);
+
+      g_test_add_data_func (exact, setup, test_divergence);
+      if (json_object_get_boolean_member (setup->members, "safe"))
+        g_test_add_data_func (quiet, setup, test_no_false_alert);
     }
 
   return g_test_run ();

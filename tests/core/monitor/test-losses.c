@@ -4,6 +4,7 @@
  * the client operations and the values that the nodes store at the end. */
 
 #include "base/each.h"
+#include "common/protocol-table.h"
 #include "common/replay.h"
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
@@ -11,39 +12,11 @@
 #include "protocol/protocol.h"
 #include "trace/scan.h"
 
+#define KEY      "monitor-losses"
 #define N_SEEDS  (g_test_slow () ? 3000 : sample_size (25, 70))
 #define N_NODES  4
 #define N_WRITES 24
 #define N_KEYS   6
-
-typedef struct
-{
-  const char *protocol;
-  const char *options;
-  gboolean deletes;
-} Setup;
-
-static const Setup setups[] = {
-  { "best-effort", "", TRUE },
-  { "causal-broadcast", "" },
-  { "causal-broadcast", "'order': 'total'" },
-  { "causal-store", "" },
-  { "chain-replication", "" },
-  { "gossip", "", TRUE },
-  { "gossip", "'strategy': 'anti-entropy', 'interval': '200ms'", TRUE },
-  { "multi-paxos", "" },
-  { "primary-backup", "" },
-  { "primary-backup", "'replication': 'asynchronous', 'fail-over-loss': 'accepted'" },
-  { "quorum-store", "", TRUE },
-  { "quorum-store", "'sloppy-quorum': true", TRUE },
-  { "quorum-store", "'sloppy-quorum': true, 'write-quorum': 1", TRUE },
-  { "quorum-store", "'sloppy-quorum': true, 'conflicts': 'siblings'", TRUE },
-  { "raft", "" },
-  { "raft", "'sessions': false" },
-  { "raft", "'snapshot-entries': 3" },
-  { "replicated-register", "", TRUE },
-  { "replicated-register", "'type': 'multi-value'" },
-};
 
 typedef struct
 {
@@ -87,16 +60,18 @@ add_faults (GString *json, GRand *rand)
 
 /* Odd seeds repeat values. Every third run ends during the faults. */
 static QuoRun *
-run_chaos (const Setup *setup, guint seed)
+run_chaos (const ProtocolRow *setup, guint seed)
 {
+  g_autofree char *options = protocol_table_text (setup->members, "options");
+  gboolean deletes = json_object_get_boolean_member (setup->members, "deletes");
   g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
   g_autoptr (GString) json = g_string_new (NULL);
 
   g_string_printf (json,
-                   "{ 'quorate': 1, 'protocol': '%s', 'options': { %s }, 'seed': %u, 'until': '%s',"
+                   "{ 'quorate': 1, 'protocol': '%s', 'options': %s, 'seed': %u, 'until': '%s',"
                    "'nodes': { 'count': %d }, 'disk': { 'sync': '5ms' },"
                    "'network': { 'latency': { 'uniform': ['1ms', '30ms'] } }, 'clients': [",
-                   setup->protocol, setup->options, seed, seed % 3 == 0 ? "5s" : "10s", N_NODES);
+                   setup->protocol, options, seed, seed % 3 == 0 ? "5s" : "10s", N_NODES);
   for (int i = 0; i < N_WRITES; i++)
     g_string_append_printf (json, "%s{ 'id': 'c%d', 'at': 'n%d', 'tries': %d }", i > 0 ? "," : "",
                             i, g_rand_int_range (rand, 1, N_NODES + 1), 1 + i % 3);
@@ -107,7 +82,7 @@ run_chaos (const Setup *setup, guint seed)
       g_string_append_printf (json, "%s{ 'at': '%dms', 'client': 'c%d', 'key': 'k%d', ",
                               i > 0 ? "," : "", g_rand_int_range (rand, 400, 4800), i,
                               g_rand_int_range (rand, 0, N_KEYS));
-      if (setup->deletes && g_rand_int_range (rand, 0, 4) == 0)
+      if (deletes && g_rand_int_range (rand, 0, 4) == 0)
         g_string_append (json, "'do': 'remove' }");
       else
         g_string_append_printf (json, "'do': 'write', 'value': %d }", seed % 2 ? i % 2 : i);
@@ -399,11 +374,11 @@ test_covers_all_protocols (void)
   for (guint i = 0; quo_protocols ()[i] != NULL; i++)
     {
       const QuoDeclaration *declaration = &quo_protocols ()[i]->declaration;
-      gboolean is_covered = FALSE;
 
-      for (guint k = 0; k < G_N_ELEMENTS (setups); k++)
-        is_covered |= g_str_equal (setups[k].protocol, declaration->id);
-      g_assert_cmpint (is_covered, ==, quo_monitor_is_for (declaration));
+      if (quo_monitor_is_for (declaration))
+        protocol_table_require_rows (declaration->id, KEY, "the protocol has replicas");
+      else if (json_object_has_member (protocol_table (declaration->id), KEY))
+        protocol_table_fail (declaration->id, KEY, "is only for protocols with replicas");
     }
 }
 
@@ -411,12 +386,16 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/core/monitor/losses/covers-all-protocols", test_covers_all_protocols);
-  for (guint i = 0; i < G_N_ELEMENTS (setups); i++)
-    {
-      g_autofree char *path = g_strdup_printf ("/core/monitor/losses/%s-%u", setups[i].protocol, i);
 
-      g_test_add_data_func (path, &setups[i], test_chaos);
+  g_autoptr (GArray) setups = protocol_table_all_rows (KEY);
+
+  g_test_add_func ("/core/monitor/losses/covers-all-protocols", test_covers_all_protocols);
+  quo_each (const ProtocolRow, setup, setups)
+    {
+      g_autofree char *path
+        = g_strdup_printf ("/core/monitor/losses/%s-%u", setup->protocol, setup->index);
+
+      g_test_add_data_func (path, setup, test_chaos);
     }
 
   return g_test_run ();

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "../../common/protocol-table.h"
 #include "../../common/sample.h"
 #include "sketch.h"
 
@@ -22,20 +23,6 @@ heap_bytes (void)
 #endif
 }
 
-/* Options that keep a protocol without clients busy. */
-static const char *
-busy_options (const char *id)
-{
-  if (g_str_equal (id, "vector-clocks"))
-    return "'local-rate': 50, 'send-rate': 50, 'updates': 0.5";
-  if (g_str_equal (id, "saga"))
-    return "'sagas': 1000000000";
-  if (g_str_equal (id, "replicated-register"))
-    return "'sync': 'delta'";
-
-  return "";
-}
-
 /* Compares the count with what freeing the simulation gives back. The trace and the names
  * stay, because they reserve address space in large blocks. The spare capacity of arrays
  * at most doubles the rest. */
@@ -46,6 +33,7 @@ test_limit (gconstpointer data)
   const char *id = protocol->declaration.id;
   g_autofree char *clients
     = sketch_clients (&protocol->declaration, "'think': '2ms', 'keys': 100000");
+  g_autofree char *options = protocol_table_text (protocol_table (id), "busy-options");
 
   g_assert_true (protocol->behaviour.clear == NULL || protocol->behaviour.size != NULL);
   g_assert_true (protocol->behaviour.clear_ghost == NULL
@@ -54,9 +42,9 @@ test_limit (gconstpointer data)
     {
       QuoRun *run = sketch_run (sketch_parse (
         id,
-        "'nodes': {'count': %u, 'prefix': 'n'}, 'options': {%s}, %s, 'until': '1000h', 'limits': "
+        "'nodes': {'count': %u, 'prefix': 'n'}, 'options': %s, %s, 'until': '1000h', 'limits': "
         "{'memory': '6MiB'}, 'chaos': [{'do': 'pause', 'rate': '0.1/s', 'lasts': '10ms'}]",
-        n_nodes, busy_options (id), clients));
+        n_nodes, options, clients));
 
       g_autoptr (QuoTrace) trace = quo_trace_ref (quo_run_trace (run));
       gsize total = quo_sim_bytes (quo_run_sim (run));

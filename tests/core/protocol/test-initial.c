@@ -3,95 +3,21 @@
 #include "sketch.h"
 
 #include "base/each.h"
+#include "common/protocol-table.h"
 #include "scenario/warnings.h"
 #include "sim/results/initial.h"
 #include "trace/text/describe.h"
 
 #define NODES "'nodes': {'count': 3, 'prefix': 'n'}, 'until': '4s', "
 
-/* Protocol, options, the disk of all nodes, and the value of x. */
-static const char *const uniform[][4] = {
-  { "raft", "", "'term': 1, 'log': [[1, 'x = 4'], [1, 'x = 5 if 4'], [1, 'x = 6 if 9']]", "5" },
-  { "raft", "", "'snapshot': {'1': {'key': 'x', 'value': 5}}", "5" },
-  { "raft", "",
-    "'snapshot-index': 7, 'snapshot': {'1': {'key': 'x', 'value': 4}}, 'log': [[1, 'x += 5']]",
-    "4,5" },
-  { "multi-paxos", "", "'log': ['x = 4', 'x = 5 if 4']", "5" },
-  { "multi-paxos", "'reads': 'local'", "'log': ['x = 5'], 'commit': 1", "5" },
-  { "two-phase-commit", "", "'store': {'x': 5}", "5" },
-  { "three-phase-commit", "", "'store': {'x': 5}", "5" },
-  { "paxos-commit", "", "'store': {'x': 5}", "5" },
-  { "quorum-store", "", "'store': {'x': 5}", "5" },
-  { "quorum-store", "'conflicts': 'siblings'", "'store': {'x': 5}", "5" },
-  { "primary-backup", "", "'log': [{'key': 'x', 'value': 5}]", "5" },
-  { "chain-replication", "", "'history': [['x', 4], ['x', 5]]", "5" },
-  { "chain-replication", "'reads': 'any'",
-    "'history': [['x', 5]], 'commit': 1, 'chain': ['n2', 'n1']", "5" },
-  { "causal-broadcast", "", "'log': [{'key': 'x', 'value': 5}]", "5" },
-  { "causal-broadcast", "'order': 'total'",
-    "'log': [['n2:1', 'x', 4, 'append'], ['n1:1', 'x', 5, 'append']]", "4,5" },
-  { "causal-store", "", "'versions': {'1': ['x', 4], '2': ['x', 5]}", "5" },
-  { "causal-store", "'mode': 'cops-gt'", "'versions': {'1': ['x', 5, 3, 'n2']}", "5" },
-  { "replicated-register", "",
-    "'registers': {'x': {'key': 'x', 'value': 5, 'writer': 'n1', 'counter': 1}}", "5" },
-  { "replicated-register", "'sync': 'delta'", "'registers': {'x': 5}", "5" },
-  { "replicated-register", "'type': 'multi-value'", "'dots': {'x': 5}", "5" },
-  { "replicated-register", "'type': 'pn-counter'", "'counts': {'x': {'up': 7, 'down': 2}}", "5" },
-  { "replicated-register", "'type': 'or-set'", "'dots': {'a': {'key': 'x', 'value': 4}, 'x': 5}",
-    "{4, 5}" },
-  { "gossip", "", "'own': {'x': 5}", "5" },
-  { "best-effort", "", "'disk': {'x': 5}", "5" },
-  { "best-effort", "'writers': 'any'", "'disk': {'x': 5}", "5" },
-};
-
-/* Protocol, options, "initial", and its values (=) and pending updates (?). */
-static const char *const divergent[][4] = {
-  { "raft", "", "'@all': {'log': [[1, 'x = 1']]}, 'n1': {'log': [[1, 'x = 1'], [1, 'x = 2']]}",
-    "x=1 x?2 " },
-  { "raft", "'reads': 'local'", "'@all': {'log': [[1, 'x = 1']]}", "x?1 " },
-  { "multi-paxos", "",
-    "'n1': {'log': ['x = 1'], 'commit': 1}, 'n2': {'log': ['x = 1'], 'commit': 1}", "x?1 " },
-  { "quorum-store", "", "'n1': {'store': {'x': 1}}", "x?1 " },
-  { "quorum-store", "", "'@all': {'store': {'x': [2, '1ns']}}, 'n2': {'store': {'x': [1, '2ns']}}",
-    "x=2 x?1 " },
-  { "quorum-store", "'conflicts': 'siblings'",
-    "'@all': {'store': {'x': 1}}, 'n2': {'store': {'x': 2}}", "x?1 x?2 " },
-  { "two-phase-commit", "",
-    "'@all': {'store': {'x': 1}, 'log': [['prepared', 1]], 'intents': {'1': ['x', 2]}}, 'n1': "
-    "{'log': [['commit', 1]]}",
-    "x=1 x?2 " },
-  { "chain-replication", "", "'n1': {'history': [['x', 1]]}", "x?1 " },
-  { "causal-store", "", "'n2': {'versions': {'1': ['x', 1]}}", "x?1 " },
-  { "causal-broadcast", "", "'n2': {'log': [{'key': 'x', 'value': 1}]}", "x?1 " },
-  { "gossip", "", "'n2': {'own': {'x': 1}}", "x?1 " },
-  { "replicated-register", "'type': 'g-counter'",
-    "'@all': {'counts': {'x': ['x', 'n1', 0, 3]}}, 'n1': {'counts': {'x': ['x', 'n1', 0, 5]}}",
-    "x?2 x=3 " },
-  { "replicated-register", "'type': 'or-set'",
-    "'@all': {'dots': {'x': 1}}, 'n2': {'dots': {'b': {'key': 'x', 'value': 2}}}", "x?2 x={1} " },
-};
-
-/* Protocol, "initial", and where the warning points. */
-static const char *const senseless[][3] = {
-  { "raft", "'@all': {'log': [[1, 'x=1']]}", "/initial/@all/log/0" },
-  { "raft", "'n1': {'term': 1}, '@all': {'term': 2}", "/initial/n1/term" },
-  { "multi-paxos", "'n1': {'commit': 3}", "/initial/n1/commit" },
-  { "two-phase-commit", "'n1': {'store': {'x': 1}}", "/initial/n1/store/x" },
-  { "best-effort", "'n2': {'disk': {'x': 1}}", "/initial/n2/disk/x" },
-  { "replicated-register", "'n1': {'counts': {'x': 1}}", "/initial/n1/counts/x" },
-  { "causal-store", "'n1': {'clock': -1}", "/initial/n1/clock" },
-  { "causal-broadcast", "'n1': {'log': ['hello']}", "/initial/n1/log/0" },
-  { "quorum-store", "'n1': {'hints': {'1': {'key': 'x'}}}", "/initial/n1/hints/1" },
-  { "quorum-store", "'n1': {'last-stamp': '1s'}", "/initial/n1/last-stamp" },
-};
-
 /* Reads x once, which no initial state makes a violation. */
 static QuoRun *
-read_once (const char *protocol, const char *options, const char *initial, const char *expected)
+read_once (const ProtocolRow *row, const char *initial, const char *expected)
 {
+  g_autofree char *options = protocol_table_text (row->members, "options");
   QuoRun *run = sketch_run (sketch_parse (
-    protocol,
-    NODES "'options': {%s}, 'initial': {%s}, 'script': [{'at': '3s', 'do': 'read', 'key': 'x'}]",
+    row->protocol,
+    NODES "'options': %s, 'initial': %s, 'script': [{'at': '3s', 'do': 'read', 'key': 'x'}]",
     options, initial));
   g_autoptr (GArray) values = quo_sim_initial_values (quo_run_sim (run));
   g_autoptr (QuoVerdict) verdict = quo_run_check (run, QUO_MODEL_LINEARIZABLE, NULL, -1, NULL);
@@ -100,7 +26,7 @@ read_once (const char *protocol, const char *options, const char *initial, const
   quo_each (const QuoInitialValue, value, values)
     g_string_append_printf (found, "%s%c%s ", value->key, value->is_pending ? '?' : '=',
                             value->value);
-  g_assert_cmpstr (found->str, ==, expected);
+  g_assert_cmpstr (g_strchomp (found->str), ==, expected);
   g_assert_cmpuint (quo_sim_n_violations (quo_run_sim (run)), ==, 0);
   /* A read that returns two siblings is no read of a register. */
   if (strchr (sketch_last_result (run), '|') == NULL)
@@ -122,31 +48,38 @@ static void
 test_read (gconstpointer data)
 {
   const QuoDeclaration *declaration = &((const QuoProtocol *) data)->declaration;
-  gboolean is_covered
-    = (declaration->ops & QUO_TAKES (QUO_OP_WRITE)) == 0 || !has_durable_field (declaration);
+  g_autoptr (GArray) rows = protocol_table_rows (declaration->id, "initial-uniform");
 
-  for (guint i = 0; i < G_N_ELEMENTS (uniform); i++)
-    if (g_str_equal (uniform[i][0], declaration->id))
-      {
-        g_autofree char *initial = g_strdup_printf ("'@all': {%s}", uniform[i][2]);
-        g_autofree char *values = g_strdup_printf ("x=%s ", uniform[i][3]);
-        g_autoptr (QuoRun) run = read_once (declaration->id, uniform[i][1], initial, values);
-        g_autoptr (GPtrArray) warnings = quo_scenario_warnings (quo_run_scenario (run));
+  if ((declaration->ops & QUO_TAKES (QUO_OP_WRITE)) != 0 && has_durable_field (declaration))
+    protocol_table_require_rows (declaration->id, "initial-uniform",
+                                 "the protocol stores writes on disk");
+  quo_each (const ProtocolRow, row, rows)
+    {
+      const char *result = json_object_get_string_member (row->members, "read");
+      g_autofree char *disk = protocol_table_text (row->members, "disk");
+      g_autofree char *initial = g_strdup_printf ("{'@all': %s}", disk);
+      g_autofree char *values = g_strdup_printf ("x=%s", result);
+      g_autoptr (QuoRun) run = read_once (row, initial, values);
+      g_autoptr (GPtrArray) warnings = quo_scenario_warnings (quo_run_scenario (run));
 
-        g_assert_cmpstr (sketch_last_result (run), ==, uniform[i][3]);
-        g_assert_cmpuint (warnings->len, ==, 0);
-        is_covered = TRUE;
-      }
-  if (!is_covered)
-    g_test_fail_printf ("%s stores writes on disk, so it needs a row in the table “uniform”",
-                        declaration->id);
+      g_assert_cmpstr (sketch_last_result (run), ==, result);
+      g_assert_cmpuint (warnings->len, ==, 0);
+    }
 }
 
 static void
 test_divergent (void)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (divergent); i++)
-    quo_run_unref (read_once (divergent[i][0], divergent[i][1], divergent[i][2], divergent[i][3]));
+  g_autoptr (GArray) rows = protocol_table_all_rows ("initial-divergent");
+
+  g_assert_cmpuint (rows->len, >, 0);
+  quo_each (const ProtocolRow, row, rows)
+    {
+      g_autofree char *initial = protocol_table_text (row->members, "initial");
+
+      quo_run_unref (
+        read_once (row, initial, json_object_get_string_member (row->members, "values")));
+    }
 }
 
 static void
@@ -166,19 +99,23 @@ test_new_then_old (void)
 static void
 test_invariants (void)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (uniform); i++)
+  g_autoptr (GArray) rows = protocol_table_all_rows ("initial-uniform");
+
+  g_assert_cmpuint (rows->len, >, 0);
+  quo_each (const ProtocolRow, row, rows)
     {
-      const char *const *row = uniform[i];
-      gboolean adds = strstr (row[1], "counter") != NULL || strstr (row[1], "set") != NULL;
+      gboolean adds = json_object_get_boolean_member_with_default (row->members, "adds", FALSE);
+      g_autofree char *options = protocol_table_text (row->members, "options");
+      g_autofree char *disk = protocol_table_text (row->members, "disk");
       g_autofree char *clients
-        = sketch_clients (&quo_protocol_find (row[0])->declaration,
+        = sketch_clients (&quo_protocol_find (row->protocol)->declaration,
                           adds ? "'rate': '20/s', 'mix': {'add': 1, 'remove': 1}"
                                : "'rate': '20/s', 'keys': 2");
       g_autoptr (QuoRun) run = sketch_run (
-        sketch_parse (row[0],
-                      NODES "'options': {%s}, 'initial': {'@all': {%s}}, %s, 'chaos': [{'do': "
+        sketch_parse (row->protocol,
+                      NODES "'options': %s, 'initial': {'@all': %s}, %s, 'chaos': [{'do': "
                             "'crash', 'rate': '1/s', 'lasts': '200ms'}]",
-                      row[1], row[2], clients));
+                      options, disk, clients));
 
       g_assert_cmpuint (quo_sim_figure (quo_run_sim (run), QUO_FIGURE_OPS_OK), >, 0);
       g_assert_cmpuint (quo_sim_n_violations (quo_run_sim (run)), ==, 0);
@@ -188,14 +125,19 @@ test_invariants (void)
 static void
 test_warnings (void)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (senseless); i++)
+  g_autoptr (GArray) rows = protocol_table_all_rows ("initial-senseless");
+
+  g_assert_cmpuint (rows->len, >, 0);
+  quo_each (const ProtocolRow, row, rows)
     {
+      g_autofree char *initial = protocol_table_text (row->members, "initial");
       g_autoptr (QuoScenario) scenario
-        = sketch_parse (senseless[i][0], NODES "'initial': {%s}", senseless[i][1]);
+        = sketch_parse (row->protocol, NODES "'initial': %s", initial);
       g_autoptr (GPtrArray) warnings = quo_scenario_warnings (scenario);
 
       g_assert_cmpuint (warnings->len, ==, 1);
-      g_assert_cmpstr (((const QuoWarning *) warnings->pdata[0])->pointer, ==, senseless[i][2]);
+      g_assert_cmpstr (((const QuoWarning *) warnings->pdata[0])->pointer, ==,
+                       json_object_get_string_member (row->members, "warning"));
     }
 }
 
@@ -247,11 +189,13 @@ behaviour_with (const QuoDeclaration *declaration, const char *field)
 {
   g_autofree char *clients
     = sketch_clients (declaration, "'rate': '20/s', 'keys': 2, 'reads': 0.8");
+  g_autofree char *options
+    = protocol_table_text (protocol_table (declaration->id), "initial-options");
   g_autoptr (QuoRun) run = sketch_run (
     sketch_parse (declaration->id,
                   "'nodes': {'count': 3, 'prefix': 'n'}, 'until': '15s', 'initial': {'@all': "
-                  "{%s}}, %s, 'options': {%s}",
-                  field, clients, g_str_equal (declaration->id, "saga") ? "'stock': 5" : ""));
+                  "{%s}}, %s, 'options': %s",
+                  field, clients, options));
   g_autoptr (GPtrArray) warnings = quo_scenario_warnings (quo_run_scenario (run));
   QuoTrace *trace = quo_run_trace (run);
   GString *text = g_string_new (NULL);
@@ -289,7 +233,9 @@ test_every_field (gconstpointer data)
 
         g_assert_true (protocol->behaviour.read_initial != NULL);
         if (g_strcmp0 (changed, plain) == 0)
-          g_test_fail_printf ("%s has no effect and no warning", spec->id);
+          protocol_table_fail (
+            declaration->id, "initial-options",
+            "gives no options under which the initial \"%s\" has an effect or a warning", spec->id);
       }
 }
 

@@ -7,9 +7,11 @@
  * "base", and it passes if its expectations are met and no other invariant is violated.
  * Rows under "rules" run once, and rows under "schedules" with many seeds. There,
  * "breaks" says which invariants each deliberate fault must violate with some seed.
+ * Other programs read the table's other keys, which tests/README.md describes.
  */
 
 #include "common/empty-scenario.h"
+#include "common/protocol-table.h"
 #include "common/schedules.h"
 
 #include "run/run.h"
@@ -203,15 +205,14 @@ add_fault (JsonObject *breaks,
 }
 
 static void
-add_rows (JsonObject    *table,
-          const char    *group,
+add_rows (const char    *group,
           GTestDataFunc  test)
 {
-  JsonArray *rows = json_object_get_array_member (table, group);
+  g_autoptr (GArray) rows = protocol_table_rows (protocol->declaration.id, group);
 
-  for (guint i = 0; i < json_array_get_length (rows); i++)
+  for (guint i = 0; i < rows->len; i++)
     {
-      JsonObject *row = json_array_get_object_element (rows, i);
+      JsonObject *row = g_array_index (rows, ProtocolRow, i).members;
       QuoScenario *scenario = scenario_of (row);
 
       g_test_add_data_func (path_of (group, json_object_get_string_member (row, "claim")),
@@ -222,32 +223,54 @@ add_rows (JsonObject    *table,
     }
 }
 
+/* No test would read a misspelled key. Only a protocol with tests in C may omit "base",
+ * "rules" and "schedules", and then it omits all three. */
+static void
+test_keys (void)
+{
+  static const char * const own[] = { "base", "rules", "schedules", NULL };
+  static const char * const others[] = {
+    "busy-options", "exercised-at-start", "initial-divergent", "initial-options",
+    "initial-senseless", "initial-uniform", "monitor-contents", "monitor-losses",
+    "no-load-options", "noticed-faults", "promises", "remedies", "searches",
+    "starter-view", "unnoticed-faults", NULL
+  };
+  const char *id = protocol->declaration.id;
+  JsonObject *table = protocol_table (id);
+  g_autoptr (GList) keys = json_object_get_members (table);
+  g_autofree char *folder = g_test_build_filename (G_TEST_DIST, "core", "protocol", id, NULL);
+  gboolean needs_own = !g_file_test (folder, G_FILE_TEST_IS_DIR);
+
+  for (GList *key = keys; key != NULL; key = key->next)
+    if (g_strv_contains (own, key->data))
+      needs_own = TRUE;
+    else if (!g_strv_contains (others, key->data))
+      protocol_table_fail (id, key->data, "is unknown");
+  for (guint i = 0; needs_own && own[i] != NULL; i++)
+    if (!json_object_has_member (table, own[i]))
+      protocol_table_fail (id, own[i], "is missing");
+}
+
 int
 main (int    argc,
       char **argv)
 {
-  g_autoptr (JsonParser) parser = json_parser_new ();
-  g_autoptr (GError) error = NULL;
-  g_autofree char *name = NULL;
-  g_autofree char *file = NULL;
-  JsonObject *table;
   int status;
 
   schedules_init (&argc, &argv, N_SCHEDULES);
   g_test_set_nonfatal_assertions ();
   if (argc != 2 || (protocol = quo_protocol_find (argv[1])) == NULL)
     g_error ("the argument must be the name of a protocol");
-  name = g_strconcat (argv[1], ".json", NULL);
-  file = g_test_build_filename (G_TEST_DIST, "core", "protocol", "tables", name, NULL);
-  if (!json_parser_load_from_file (parser, file, &error))
-    g_error ("%s", error->message);
 
-  table = json_node_get_object (json_parser_get_root (parser));
-  base = json_object_get_object_member (table, "base");
+  g_test_add_func (path_of ("table", "has-the-right-keys"), test_keys);
+  if (!json_object_has_member (protocol_table (argv[1]), "base"))
+    return g_test_run ();
+
+  base = json_object_get_object_member (protocol_table (argv[1]), "base");
   scenarios = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scenario_unref);
   faults = g_ptr_array_new_with_free_func (g_free);
-  add_rows (table, "rules", test_rule);
-  add_rows (table, "schedules", test_schedules);
+  add_rows ("rules", test_rule);
+  add_rows ("schedules", test_schedules);
   schedules_add_all_faults (path_of ("faults", "none-is-left-out"), argv[1]);
   g_test_add_func (path_of ("schedules", "abuse-reaches-no-assertion"), test_abuse);
 

@@ -141,7 +141,7 @@ if gtk_x11_dep.found ()
       'test-window-' + name,
       'test-' + name + '.c',
       link_with: hands_lib,
-      dependencies: hands_deps,
+      dependencies: [hands_deps, test_common.partial_dependency (links: true)],
     )
     commands += {name: [program]}
   endforeach

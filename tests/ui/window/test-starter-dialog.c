@@ -6,6 +6,7 @@
 #include "scenario/automatic-until.h"
 #include "scenario/preset.h"
 
+#include "../../common/protocol-table.h"
 #include "new.h"
 #include "starters.h"
 
@@ -20,24 +21,18 @@ view_of (Fixture *fixture, guint nth)
   return quo_canvas_diagram_class (quo_diagram_view_canvas (view))->id;
 }
 
-static const char *
-expected_view (const char *name)
+static void
+check_first_view (Fixture *fixture)
 {
-  static const char *const views[][2] = {
-    { "bully", "states" },
-    { "causal-broadcast", "space-time" },
-    { "chandy-lamport", "space-time" },
-    { "*-commit", "sequence" },
-    { "multi-paxos", "states" },
-    { "phi-accrual", "states" },
-    { "saga", "sequence" },
-    { "swim", "states" },
-  };
+  const char *protocol
+    = quo_scenario_protocol (quo_document_scenario (fixture->document))->declaration.id;
+  const char *expected = json_object_get_string_member_with_default (protocol_table (protocol),
+                                                                     "starter-view", "figure");
 
-  for (guint i = 0; i < G_N_ELEMENTS (views); i++)
-    if (g_pattern_match_simple (views[i][0], name))
-      return views[i][1];
-  return "figure";
+  if (!g_str_equal (view_of (fixture, 0), expected))
+    protocol_table_fail (protocol, "starter-view",
+                         "expects the view \"%s\", but the starter opens in \"%s\"", expected,
+                         view_of (fixture, 0));
 }
 
 /* Returns how many seconds the whole run takes at the player's pace. */
@@ -83,7 +78,7 @@ check_starter (Fixture *fixture, const char *name)
   g_assert_true (quo_scenario_has_automatic_until (quo_document_scenario (fixture->document)));
   g_assert_cmpstr (text, ==, starter_source);
   g_assert_null (quo_document_undo_name (fixture->document));
-  g_assert_cmpstr (view_of (fixture, 0), ==, expected_view (name));
+  check_first_view (fixture);
   g_assert_cmpfloat (g_settings_get_double (quo_settings_get_default (), "tempo"), ==, 0);
 
   g_autoptr (GPtrArray) warnings = quo_run_warnings (quo_document_run (fixture->document));
