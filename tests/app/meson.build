@@ -69,7 +69,7 @@ tutorial_protocol = static_library (
   'tutorial-protocol',
   'tutorial-protocol.c',
   custom_target (
-    input: '../../data/help/development/writing-a-protocol.md',
+    input: '../../core/protocol/README.md',
     output: 'mirror.c',
     command: ['sed', '-n', '/^```c file=/,/^```$/{/^```/!p;}', '@INPUT@'],
     capture: true,

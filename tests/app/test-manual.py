@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""What the manual shows works as it is written there.
+"""What the manual and the contributors' guides show works as it is written there.
 
-Arguments: quorate-cli, and a build of it with the protocol of writing-a-protocol.md.
+Arguments: quorate-cli, and a build of it with the protocol of core/protocol/README.md.
 """
 
 import base64
@@ -22,6 +22,10 @@ PROGRAM, TUTORIAL_PROGRAM = map(Path, sys.argv[1:])
 DATA = Path(os.environ['QUORATE_DATA_DIR'])
 BUILT = Path(os.environ['QUORATE_HELP_DIR'])
 PAGES = sorted(path.stem.replace('README', 'index') for path in DATA.glob('help/**/*.md'))
+PROTOCOL_GUIDE = 'core/protocol/README.md'
+CONTRIBUTORS_GUIDES = ['ARCHITECTURE.md', *sorted(
+    path.relative_to(DATA.parent).as_posix() for top in ('app', 'build-aux', 'core', 'po', 'ui')
+    for path in (DATA.parent / top).rglob('README.md') if 'node_modules' not in path.parts)]
 FOUR_DIAGRAMS = ['view-sequence', 'view-states', 'view-space-time', 'view-spread']
 KEYS_THAT_QUORATE_WRITES = ('scenario.saved-with.', 'anchor.cause', 'anchor.unchecked', 'cause.',
                             'origin.', 'scenario.written-for', 'figure.written-for',
@@ -32,6 +36,8 @@ TERMS = {'stale read': 'raft-stale-read', 'split brain': 'primary-backup-two-pri
 
 
 def read(page):
+    if page in CONTRIBUTORS_GUIDES:
+        return tap.call('cmark-gfm', '-e', 'table', '--full-info-string', DATA.parent / page)
     return (BUILT / f'{page}.html').read_text(encoding='utf-8')
 
 
@@ -77,7 +83,7 @@ def commands_succeed(page):
     script = script_of(page, 'commands|file|exit')
     assert script
     output = in_checkout(script,
-                         program=TUTORIAL_PROGRAM if page == 'writing-a-protocol' else PROGRAM)
+                         program=TUTORIAL_PROGRAM if page == PROTOCOL_GUIDE else PROGRAM)
     tap.same([part for block in blocks(page, 'output') for part in block.split('…')
               if part.strip() not in output], [])
 
@@ -197,7 +203,7 @@ def code_is_that_of_a_tested_protocol():
     source = ''.join(path.read_text(encoding='utf-8')
                      for name in ('bully', 'paxos', 'two-phase-commit')
                      for path in DATA.parent.glob(f'core/protocol/{name}/*.[ch]'))
-    excerpts = blocks('writing-a-protocol', 'language-c')
+    excerpts = blocks(PROTOCOL_GUIDE, 'language-c')
     assert excerpts
     tap.same([excerpt for excerpt in excerpts if excerpt not in source], [])
 
@@ -210,8 +216,9 @@ tap.run('/app/manual', [
     every_model_has_a_picture_of_a_violation,
     index_lists_every_page, index_says_what_each_page_is_for, pages_are_readable_without_cmark,
     *((scenario_runs_as_expected, page, number + 1)
-      for page in PAGES for number in range(len(blocks(page, 'scenario')))),
-    *((commands_succeed, page) for page in PAGES
+      for page in PAGES + CONTRIBUTORS_GUIDES
+      for number in range(len(blocks(page, 'scenario')))),
+    *((commands_succeed, page) for page in PAGES + CONTRIBUTORS_GUIDES
       # test-tutorial.py follows the tutorial.
       if blocks(page, r'(?:commands|exit=\d)') and page != 'gossip-glomers'
       and (page != 'command-line' or tap.IS_FULL)),

@@ -10,6 +10,7 @@ Arguments: the source directory, the build directory.
 
 import os
 import re
+import runpy
 import struct
 import sys
 import tempfile
@@ -19,6 +20,10 @@ import tap
 
 SOURCE, BUILD = (Path(path).resolve() for path in sys.argv[1:])
 README = (SOURCE / 'README.md').read_text(encoding='utf-8')
+DOCUMENTS = sorted([*SOURCE.glob('*.md'), *(
+    path for top in ('app', 'build-aux', 'core', 'data/scenarios', 'po', 'tests', 'ui')
+    for path in (SOURCE / top).rglob('README.md') if 'node_modules' not in path.parts)])
+slug = runpy.run_path(str(SOURCE / 'data/help/markup.py'))['slug']
 COLUMN_WIDTH = 838
 SPACE_WIDTH = 5
 
@@ -42,12 +47,12 @@ def commands_succeed():
 def links_resolve(name):
     document = SOURCE / name
     text = document.read_text(encoding='utf-8')
-    for path, anchor in re.findall(r'(?:\]\(|src(?:set)?=")([^)"#:]+)#?([\w-]*)[)"]', text):
-        target = document.parent / path
+    for path, anchor in re.findall(r'(?:\]\(|src(?:set)?=")([^)"#:]*)#?([\w-]*)[)"]', text):
+        target = document.parent / path if path else document
         assert target.exists(), f'{path} does not exist'
         if anchor:
             headings = re.findall(r'^#+ (.*)', target.read_text(encoding='utf-8'), re.M)
-            assert anchor in [heading.lower().replace(' ', '-') for heading in headings], anchor
+            assert anchor in map(slug, headings), anchor
 
 
 def diagrams_are_readable():
@@ -75,7 +80,5 @@ def the_window_leads_four_animations_in_two_rows() -> None:
 
 tap.run('/app/readme', [
     commands_succeed, the_window_leads_four_animations_in_two_rows, diagrams_are_readable,
-    *[(links_resolve, name) for name in ('README.md', 'NEWS.md', 'CONTRIBUTING.md',
-                                         'core/README.md', 'ui/README.md',
-                                         'tests/README.md', 'tests/compat/README.md')],
+    *[(links_resolve, path.relative_to(SOURCE).as_posix()) for path in DOCUMENTS],
 ])

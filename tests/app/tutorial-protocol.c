@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Registers the protocol of data/help/development/writing-a-protocol.md, as a line in
+/* Registers the protocol of core/protocol/README.md, as a line in
  * protocol_names would. */
 
 #include "common/registry.h"

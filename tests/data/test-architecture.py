@@ -7,7 +7,7 @@ import re
 import sys
 
 root = pathlib.Path (sys.argv[1])
-page = (root / "data/help/development/architecture.md").read_text (encoding="utf-8")
+page = (root / "ARCHITECTURE.md").read_text (encoding="utf-8")
 contributing = (root / "CONTRIBUTING.md").read_text (encoding="utf-8")
 layers = "".join ((root / top / "README.md").read_text (encoding="utf-8") for top in ("core", "ui"))
 rows = re.findall (r"^\| `((?:core|ui)/\w+)` \|.*\|(.*)\|$", layers, re.M)
