@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The strip of States shows the sides of each partition, and a candidate's rising terms. */
+/* The strip of States shows the sides of each partition, a candidate's rising terms, and the true
+ * number of nodes in each role. */
 
 #include "fixture.h"
 #include "picture.h"
@@ -8,6 +9,7 @@
 
 #include "common/sample.h"
 #include "run/index.h"
+#include "scene/scene-private.h"
 
 #include <math.h>
 #include <string.h>
@@ -183,6 +185,94 @@ candidate_shows_its_terms (void)
     }
 }
 
+/* Returns the index of the area of @role in a large cluster. */
+static guint
+find_share (QuoScene *scene, const char *role)
+{
+  for (guint i = 0; i < scene->items->len; i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_POLYGON
+        && g_strcmp0 (quo_scene_get_label (scene, i), role) == 0)
+      return i;
+  g_assert_not_reached ();
+}
+
+/* Returns the height of the polygon @index at @x. A count has no slopes. */
+static double
+measure_share (QuoScene *scene, guint index, double x)
+{
+  const QuoItem *item = &g_array_index (scene->items, QuoItem, index);
+  const QuoPoint *points = quo_scene_points (scene, item);
+  double height = 0;
+
+  for (guint i = 1; i < item->n_points; i++)
+    {
+      QuoPoint from = points[i - 1], to = points[i];
+
+      g_assert_true (from.x == to.x || from.y == to.y);
+      if ((from.x <= x) != (to.x <= x))
+        height += from.x < to.x ? from.y : -from.y;
+    }
+  return height;
+}
+
+/* Returns in how many separate periods exactly @n of @n_nodes have @role. */
+static guint
+count_periods (QuoScene *scene, const char *role, const char *top_role, guint n, guint n_nodes)
+{
+  guint index = find_share (scene, role), n_periods = 0;
+  QuoBox top = quo_scene_get_bounds (scene, find_share (scene, top_role));
+  gboolean was_met = FALSE;
+
+  for (guint i = 0; i < 20.0 * top.width; i++)
+    {
+      double share = measure_share (scene, index, top.x + i / 20.0) / top.height;
+      gboolean is_met = lround (share * n_nodes) == n;
+
+      n_periods += is_met && !was_met;
+      was_met = is_met;
+    }
+  return n_periods;
+}
+
+/* In the longer run, a transaction takes less than a px. */
+static void
+every_transaction_has_all_participants (void)
+{
+  const guint n_nodes = 16, n_writes = 20;
+
+  for (guint seconds = 20; seconds <= 120; seconds += 100)
+    {
+      g_autoptr (GString) text = g_string_new (NULL);
+
+      g_string_printf (text,
+                       "{'quorate': 1, 'protocol': 'two-phase-commit', 'until': '%us', 'nodes': %u,"
+                       " 'clients': [{'id': 'c'}],"
+                       " 'network': {'latency': {'uniform': ['16ms', '24ms']}}, 'script': [",
+                       seconds, n_nodes);
+      for (guint i = 1; i <= n_writes; i++)
+        g_string_append_printf (text,
+                                "{'at': '%ums', 'do': 'write', 'client': 'c', 'key': 'x',"
+                                " 'value': %u}%s",
+                                i * seconds * 47, i, i < n_writes ? ", " : "]}");
+
+      g_autoptr (QuoRun) run = fixture_run (text->str);
+      g_autoptr (QuoScene) scene = fixture_picture ("states", run);
+
+      g_assert_cmpuint (count_periods (scene, "prepared", "working", n_nodes - 1, n_nodes), ==,
+                        n_writes);
+    }
+}
+
+static void
+long_run_shows_its_candidate (void)
+{
+  g_autoptr (QuoRun) run = run_raft (15, "20s", "{'at': '19990ms', 'do': 'crash', 'node': 'S2'}");
+  g_autoptr (QuoScene) scene = fixture_picture ("states", run);
+
+  g_assert_cmpuint (count_periods (scene, "candidate", "follower", 1, 15), ==, 1);
+  g_assert_cmpuint (count_periods (scene, "leader", "follower", 1, 15), ==, 1);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -192,5 +282,8 @@ main (int argc, char **argv)
   g_test_add_func ("/states-strip/a-large-cluster-counts-the-sides",
                    large_cluster_counts_the_sides);
   g_test_add_func ("/states-strip/a-candidate-shows-its-terms", candidate_shows_its_terms);
+  g_test_add_func ("/states-strip/every-transaction-has-all-participants",
+                   every_transaction_has_all_participants);
+  g_test_add_func ("/states-strip/a-long-run-shows-its-candidate", long_run_shows_its_candidate);
   return picture_run_tests ();
 }

@@ -5,6 +5,7 @@
 
 #include "diagram/views/states/states-private.h"
 
+#include "base/each.h"
 #include "base/gettext.h"
 #include "trace/consensus.h"
 #include "trace/text/describe.h"
@@ -13,7 +14,6 @@
 #include <string.h>
 
 #define VOTES_MAX      200
-#define N_SAMPLES      320
 #define LANE           20.0
 #define OPERATIONS_MAX 16
 
@@ -520,7 +520,7 @@ draw_majority (QuoStrips *strip, QuoBox area)
                  quo_glyph_point (area.x + 6, y - 9), area.width, text);
 }
 
-/* Writes the number of crashed nodes into their area between two samples, if there is room. */
+/* Writes the number of crashed nodes into their area between two changes, if there is room. */
 static void
 count_crashed (QuoStrips *strip, guint n, QuoBox box)
 {
@@ -537,46 +537,131 @@ count_crashed (QuoStrips *strip, guint n, QuoBox box)
                       box.y, box.x, box.y + box.height);
 }
 
+/* The number of nodes in each role, from @x on. */
+typedef struct
+{
+  double x;
+  guint counts[QUO_CENSUS_CLASSES_MAX + 1];
+  guint n_stacked; /* of the roles that are drawn already */
+} Population;
+
+static int
+compare_populations (gconstpointer a, gconstpointer b)
+{
+  const Population *one = a, *other = b;
+
+  return (one->x > other->x) - (one->x < other->x);
+}
+
+static double
+find_move_x (const QuoStrips *strip, const QuoMove *move)
+{
+  return quo_timeline_x (&strip->line, quo_trace_time (strip->frame->self->trace, move->event));
+}
+
+/* Applies to @now those of the @n @moves that lie within a px of the first, and returns their number.
+ * @all gets the peak of each role among them, and their result. */
+static guint
+add_pixel (const QuoStrips *strip, const QuoMove *moves, guint n, Population *now, GArray *all)
+{
+  guint n_roles = strip->frame->self->n_roles, n_applied = 0;
+  double start = find_move_x (strip, moves);
+  Population peaks[QUO_CENSUS_CLASSES_MAX + 1];
+
+  for (guint role = 0; role <= n_roles; role++)
+    peaks[role] = *now;
+  for (; n_applied < n; n_applied++)
+    {
+      const QuoMove *move = &moves[n_applied];
+      double x = find_move_x (strip, move);
+
+      if (x >= start + 1)
+        break;
+      /* A population between two moves of one instant does not last. */
+      for (guint role = 0; x > now->x && role <= n_roles; role++)
+        if (now->counts[role] > peaks[role].counts[role])
+          peaks[role] = *now;
+      now->x = x;
+      now->counts[move->from]--;
+      now->counts[move->to]++;
+    }
+  for (guint role = 0; role <= n_roles; role++)
+    if (peaks[role].x >= start && peaks[role].x < now->x)
+      g_array_append_val (all, peaks[role]);
+  g_array_append_val (all, *now);
+  return n_applied;
+}
+
+/* Returns the Population at both ends of the strip and at its changes, in order. */
+static GArray *
+list_populations (const QuoStrips *strip)
+{
+  QuoStatesView *self = strip->frame->self;
+  guint n_moves = quo_census_n_moves (self->census, quo_trace_find (self->trace, strip->until));
+  const QuoMove *moves = quo_census_moves (self->census);
+  GArray *all = g_array_new (FALSE, FALSE, sizeof (Population));
+  Population now = { .x = strip->line.left };
+
+  quo_census_population (self->census, 0, now.counts);
+  g_array_append_val (all, now);
+  for (guint i = 0; i < n_moves;)
+    i += add_pixel (strip, moves + i, n_moves - i, &now, all);
+  now.x = quo_timeline_x (&strip->line, strip->until);
+  g_array_append_val (all, now);
+  g_array_sort (all, compare_populations);
+  return all;
+}
+
+/* Adds to @outline the steps along the top of what is stacked, from left to right or back. */
+static void
+trace_stack (GArray *outline, const GArray *all, double bottom, double unit, gboolean is_backward)
+{
+  const Population *first = (const Population *) all->data, *last = first + all->len - 1;
+  g_autofree QuoPoint *steps = g_new (QuoPoint, 2 * (gsize) all->len);
+  guint n = 0;
+
+  steps[n++] = quo_glyph_point (first->x, bottom - unit * first->n_stacked);
+  for (const Population *at = first + 1; at < last; at++)
+    if (at->n_stacked != at[-1].n_stacked)
+      {
+        steps[n++] = quo_glyph_point (at->x, bottom - unit * at[-1].n_stacked);
+        steps[n++] = quo_glyph_point (at->x, bottom - unit * at->n_stacked);
+      }
+  steps[n++] = quo_glyph_point (last->x, bottom - unit * last->n_stacked);
+  for (guint i = 0; i < n; i++)
+    g_array_append_val (outline, steps[is_backward ? n - 1 - i : i]);
+}
+
 /* Stacks the roles. The initial role, which usually has most nodes, is on top. */
 static void
 draw_shares (QuoStrips *strip, QuoBox area)
 {
   QuoStatesView *self = strip->frame->self;
-  guint counts[N_SAMPLES][QUO_CENSUS_CLASSES_MAX + 1], below[N_SAMPLES] = { 0 };
-  double x[N_SAMPLES], bottom = area.y + area.height;
-  double unit = area.height / (double) self->n_nodes;
-  QuoPoint points[2 * N_SAMPLES];
+  g_autoptr (GArray) all = list_populations (strip);
+  const Population *steps = (const Population *) all->data;
+  double bottom = area.y + area.height, unit = area.height / (double) self->n_nodes;
 
-  for (guint i = 0; i < N_SAMPLES; i++)
-    {
-      QuoTime time = (QuoTime) ((double) strip->until * i / (N_SAMPLES - 1));
-
-      x[i] = quo_timeline_x (&strip->line, time);
-      quo_census_population (self->census,
-                             quo_census_n_moves (self->census, quo_trace_find (self->trace, time)),
-                             counts[i]);
-    }
   for (guint s = self->n_states + 1; s-- > 0;)
     {
+      g_autoptr (GArray) outline = g_array_new (FALSE, FALSE, sizeof (QuoPoint));
       QuoPen pen = quo_states_share_pen (strip->frame, s);
 
-      for (guint i = 0; i < N_SAMPLES; i++)
-        {
-          points[i] = quo_glyph_point (x[i], bottom - unit * below[i]);
-          below[i] += counts[i][self->role_of[s]];
-          points[2 * N_SAMPLES - 1 - i] = quo_glyph_point (x[i], bottom - unit * below[i]);
-        }
+      trace_stack (outline, all, bottom, unit, FALSE);
+      quo_each (Population, population, all)
+        population->n_stacked += population->counts[self->role_of[s]];
+      trace_stack (outline, all, bottom, unit, TRUE);
       pen.title = s < self->n_states ? quo_states_name (self, s) : _ ("crashed");
-      quo_scene_add_polygon (strip->frame->scene, &pen, points, G_N_ELEMENTS (points));
+      quo_scene_add_polygon (strip->frame->scene, &pen, (QuoPoint *) outline->data, outline->len);
     }
-  for (guint first = 0, last = 0; first < N_SAMPLES; first = ++last)
+  for (guint first = 0, end = 1; end < all->len; first = end++)
     {
-      guint n = counts[first][self->n_roles];
+      guint n = steps[first].counts[self->n_roles];
 
-      while (last + 1 < N_SAMPLES && counts[last + 1][self->n_roles] == n)
-        last++;
+      while (end + 1 < all->len && steps[end].counts[self->n_roles] == n)
+        end++;
       count_crashed (strip, n,
-                     quo_glyph_box (x[first], bottom - unit * n, x[last] - x[first], unit * n));
+                     quo_glyph_box (steps[first].x, bottom - unit * n,
+                                    steps[end].x - steps[first].x, unit * n));
     }
 }
 
