@@ -184,6 +184,7 @@ plan (Film    *self,
   if (is_gif)
     self->stretch.is_transparent = FALSE;
   self->timetable = quo_timetable_new (quo_diagram_run (self->diagram), &self->stretch,
+                                       quo_frames_find_excerpt (self->diagram, &self->stretch),
                                        quo_diagram_class (self->diagram)
                                          != quo_diagram_class_find ("states"));
   self->duration_s = choose_duration (self, rate);

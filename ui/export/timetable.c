@@ -19,6 +19,7 @@
 #include "story/playback/pace.h"
 #include "story/playback/play-pace.h"
 #include "story/relevance/live.h"
+#include "trace/moment.h"
 
 #include <math.h>
 
@@ -44,7 +45,7 @@ typedef gboolean (*MoveTest) (QuoTimetable *self, guint32 event);
 struct _QuoTimetable
 {
   QuoRun *run;
-  QuoTime from;
+  QuoTime from; /* the period of the motion */
   QuoTime to;
   MoveTest shows_move;   /* whether an event changes the picture */
   QuoRelevance *levels;  /* NULL without a trace */
@@ -142,6 +143,16 @@ ensure_subject (QuoTimetable *self, QuoRelevance *levels)
         quo_relevance_raise (levels, i, QUO_LEVEL_SUBJECT);
         n++;
       }
+}
+
+static QuoRelevance *
+raise_drawn (const QuoStory *excerpt)
+{
+  QuoRelevance *levels = quo_relevance_new_for_events (excerpt->run);
+
+  quo_each (const QuoStoryEvent, drawn, excerpt->events)
+    quo_relevance_raise (levels, drawn->event, QUO_LEVEL_SUBJECT);
+  return levels;
 }
 
 /* Returns the levels that the window's player has, with the subject of the narration. */
@@ -261,17 +272,82 @@ shorten_idle_time (QuoTimetable *self, GArray *claims)
     }
 }
 
-static void
-plan_motion (QuoTimetable *self, const QuoPicture *picture, gboolean has_pauses)
+/* Whether @event stands for a message or an operation. */
+static gboolean
+has_two_ends (QuoTrace *trace, guint32 event)
 {
-  g_autoptr (QuoRelevance) levels = choose_levels (self, picture);
+  QuoEventKind kind = quo_trace_kind (trace, event);
+
+  return kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE;
+}
+
+/* Adds to @steps those that have a mark in @excerpt, such as either end of an arrow. */
+static void
+list_drawn_steps (const QuoStory *excerpt, QuoMap *steps)
+{
+  QuoTrace *trace = quo_run_trace (excerpt->run);
+
+  quo_each (const QuoStoryEvent, drawn, excerpt->events)
+    {
+      guint32 end = quo_trace_peer (trace, drawn->event);
+
+      quo_map_set (steps, quo_event_origin (trace, drawn->event), TRUE);
+      if (has_two_ends (trace, drawn->event) && end != QUO_NO_EVENT)
+        quo_map_set (steps, quo_event_origin (trace, end), TRUE);
+    }
+  quo_each_pointer (const QuoFaultSpan, fault, excerpt->faults)
+    {
+      quo_map_set (steps, fault->begin, TRUE);
+      quo_map_set (steps, fault->end, TRUE);
+    }
+}
+
+/* Whether @excerpt, which has the drawn @steps, shows anything that @moment tells of. */
+static gboolean
+is_drawn (const QuoRunMoment *moment, const QuoStory *excerpt, const QuoMap *steps)
+{
+  QuoTrace *trace = quo_run_trace (excerpt->run);
+
+  if (moment->event < excerpt->first || moment->event >= excerpt->end)
+    return FALSE;
+  quo_each (const guint32, event, moment->events)
+    if (has_two_ends (trace, *event) ? quo_story_lookup (excerpt, *event) != NULL
+                                     : quo_map_contains (steps, quo_event_origin (trace, *event)))
+      return TRUE;
+  return FALSE;
+}
+
+static GArray *
+plan_with_pauses (QuoTimetable *self, const QuoStory *excerpt)
+{
+  const QuoNarrative *all = quo_run_narrate (self->run, NULL);
+  g_autoptr (GPtrArray) moments = g_ptr_array_new ();
+  g_auto (QuoMap) steps = { 0 };
+
+  if (excerpt != NULL)
+    list_drawn_steps (excerpt, &steps);
+  quo_each_pointer (QuoRunMoment, moment, all->moments)
+    if (excerpt == NULL || is_drawn (moment, excerpt, &steps))
+      g_ptr_array_add (moments, moment);
+  return quo_playback_plan_period (self->playback, self->from, self->to,
+                                   &(QuoNarrative){ moments, all->untold });
+}
+
+static void
+plan_motion (QuoTimetable *self,
+             const QuoPicture *picture,
+             const QuoStory *excerpt,
+             gboolean has_pauses)
+{
+  g_autoptr (QuoRelevance) levels
+    = excerpt != NULL ? raise_drawn (excerpt) : choose_levels (self, picture);
 
   self->playback = quo_playback_new (self->run, levels);
   self->levels = quo_relevance_new_live (levels);
 
   g_autoptr (GArray) claims
-    = quo_playback_plan_period (self->playback, self->from, self->to,
-                                has_pauses ? quo_run_narrate (self->run, NULL) : NULL);
+    = has_pauses ? plan_with_pauses (self, excerpt)
+                 : quo_playback_plan_period (self->playback, self->from, self->to, NULL);
 
   take_pauses (self, claims);
   shorten_idle_time (self, claims);
@@ -294,14 +370,14 @@ plan_even_motion (QuoTimetable *self)
 static void
 add_ending (QuoTimetable *self, const QuoPicture *picture, gboolean explains)
 {
-  gboolean is_end = self->to == quo_run_end (self->run);
+  gboolean is_end = picture->to == quo_run_end (self->run);
 
   if (is_end && explains)
     self->answer = quo_answer_new (self->run, (int) picture->model - 1, picture->verdicts);
 
   gboolean has_verdict = self->answer != NULL || (is_end && self->playback == NULL);
 
-  add_hold (self, self->to, has_verdict ? STILL_MAX : HOLD_MIN,
+  add_hold (self, picture->to, has_verdict ? STILL_MAX : HOLD_MIN,
             self->answer != NULL ? self->answer->sentence : NULL);
 }
 
@@ -340,17 +416,35 @@ place_holds (QuoTimetable *self)
   g_ptr_array_add (self->sentences, NULL);
 }
 
+/* The motion leaves out the time before and after @excerpt, unless the author's captions may be
+ * there. */
+static void
+narrow_period (QuoTimetable *self, const QuoStory *excerpt)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+
+  if (excerpt->first == excerpt->end || quo_scenario_n_story (quo_run_scenario (self->run)) > 0)
+    return;
+  self->from = CLAMP (quo_trace_time (trace, excerpt->first) - 1, self->from, self->to - 1);
+  if (excerpt->end < quo_trace_length (trace))
+    self->to = CLAMP (quo_trace_time (trace, excerpt->end) + 1, self->from + 1, self->to);
+}
+
 /**
  * quo_timetable_new:
  * @run: has to outlive the timetable
  * @picture: has the period, which is not empty and lies within the run. Its filter, its model and
  *   its hidden parts choose the subject and the sentences.
+ * @excerpt: (nullable): all that is drawn of the period. Nothing else gets time or a sentence.
  * @draws_messages: whether the view shows them in flight
  *
  * Returns: (transfer full): the timetable
  */
 QuoTimetable *
-quo_timetable_new (QuoRun *run, const QuoPicture *picture, gboolean draws_messages)
+quo_timetable_new (QuoRun *run,
+                   const QuoPicture *picture,
+                   const QuoStory *excerpt,
+                   gboolean draws_messages)
 {
   g_return_val_if_fail (picture->from < picture->to && picture->to <= quo_run_end (run), NULL);
 
@@ -364,12 +458,14 @@ quo_timetable_new (QuoRun *run, const QuoPicture *picture, gboolean draws_messag
     .holds = g_array_new (FALSE, FALSE, sizeof (Hold)),
     .sentences = g_ptr_array_new (),
   };
+  if (excerpt != NULL)
+    narrow_period (self, excerpt);
   add_narration (self, picture);
 
   gboolean explains = self->holds->len == 0 && may_explain (run, picture);
 
   if (quo_run_trace (run) != NULL)
-    plan_motion (self, picture, explains);
+    plan_motion (self, picture, excerpt, explains);
   else
     plan_even_motion (self);
   add_ending (self, picture, explains);
@@ -427,7 +523,7 @@ quo_timetable_at (QuoTimetable *self, double share)
 {
   double seconds = share * quo_timetable_duration (self), held = 0;
   const Hold *said = NULL;
-  QuoTime time = self->from, next_hold = self->to;
+  QuoTime time = self->from, next_hold = QUO_TIME_NEVER;
   gboolean is_held = FALSE;
 
   quo_each (const Hold, hold, self->holds)

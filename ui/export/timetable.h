@@ -4,6 +4,7 @@
 /* When an animation shows which time and which sentence. It knows no page or format. */
 
 #include "diagram/pages/picture/picture.h"
+#include "story/figure/story.h"
 
 G_BEGIN_DECLS
 
@@ -16,7 +17,10 @@ typedef struct
   const char *sentence; /* one of quo_timetable_sentences(), or NULL */
 } QuoShot;
 
-QuoTimetable *quo_timetable_new (QuoRun *run, const QuoPicture *picture, gboolean draws_messages);
+QuoTimetable *quo_timetable_new (QuoRun *run,
+                                 const QuoPicture *picture,
+                                 const QuoStory *excerpt,
+                                 gboolean draws_messages);
 void quo_timetable_free (QuoTimetable *self);
 double quo_timetable_duration (QuoTimetable *self);
 QuoRelevance *quo_timetable_levels (QuoTimetable *self);

@@ -9,6 +9,7 @@ import json
 import re
 import sys
 from pathlib import Path
+from xml.etree import ElementTree
 
 import generator
 import reel
@@ -166,7 +167,8 @@ def long_runs_are_condensed():
     Path('long.mmd').write_text('sequenceDiagram\n' + 'A->>B: m\n' * 1000)
     for source in 'load.json', 'long.mmd':
         assert 20 < Film(source, '--rate=1').seconds <= 95, source
-    assert Film('load.json', '--rate=1', '--from=25s').seconds > 20
+    for options in [], ['--from=25s']:
+        assert 20 < Film('load.json', '--rate=1', '--view=sequence', *options).seconds <= 95
 
 
 def delivered_messages_leave_the_graph():
@@ -175,6 +177,45 @@ def delivered_messages_leave_the_graph():
                     'f.svg').out.split()
         counts = [Path(path).read_text(encoding='utf-8').count(name) for path in paths]
         assert max(counts) > 0 and counts[-1] == 0, counts
+
+
+def every_lane_is_in_sight():
+    names = {f'N{number}' for number in range(1, 13)}
+    Path('many.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'raft', 'until': '700ms', 'nodes': sorted(names),
+        'clients': [{'id': 'alice'}],
+        'script': [{'at': '10ms', 'do': 'fire', 'node': 'N1', 'timer': 'election'},
+                   {'at': '400ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1}]}))
+    for view, options in itertools.product(('space-time', 'sequence', 'monitor'),
+                                           ([], ['--size=640x400'], ['--all'])):
+        for path in cli('export', 'many.json', '--view', view, *options, '--frames', '--rate=1',
+                        '--duration=2s', '-o', 'lanes.svg').out.split():
+            root = ElementTree.parse(path).getroot()
+            _, _, width, height = map(float, root.get('viewBox').split())
+            seen = {words for text in root.iter('{http://www.w3.org/2000/svg}text')
+                    if 0 < float(text.get('x')) < width and 0 < float(text.get('y')) < height
+                    for words in text.itertext()}
+            assert names <= seen, (view, options, names - seen)
+
+
+def excerpt_tells_only_what_it_draws():
+    """The figure has the crash and a few of the writes after it."""
+    Path('writes.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'raft', 'until': '6s', 'nodes': ['A', 'B', 'C'],
+        'clients': [{'id': 'alice'}],
+        'script': [{'at': '20ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},
+                   {'at': '1500ms', 'do': 'crash', 'node': 'A', 'lasts': '1500ms'},
+                   *({'at': f'{200 + 250 * value}ms', 'do': 'write', 'client': 'alice',
+                      'key': 'x', 'value': value} for value in range(20))]}))
+    film = Film('writes.json', '--rate=2')
+    drawn = {value for frame in film.frames for text in reel.texts(frame)
+             for value in re.findall(r'^write x = (\d+)', text)}
+    told = set(re.findall(r'x = (\d+)', ' '.join(film.sentences[:-1])))
+    assert told and told <= drawn and len(drawn) < 10, (told, drawn)
+    tap.same(film.sentences[0], '1.5 s · A crashes.')
+    contains(' '.join(film.sentences), 'starts an election', 'becomes leader', 'A restarts')
+    contains(film.sentences[-1], 'A was down for 1.5 s')
+    assert film.clocks()[0][0] > 1e9 and film.longest_standstill() <= 3
 
 
 def high_rate_shortens_instead_of_failing():
@@ -195,5 +236,7 @@ sys.exit(run_claims('/app/animation-pace', [
     range_without_a_subject_shows_its_routine,
     long_runs_are_condensed,
     delivered_messages_leave_the_graph,
+    every_lane_is_in_sight,
+    excerpt_tells_only_what_it_draws,
     *tap.full_only(high_rate_shortens_instead_of_failing),
 ]))

@@ -60,7 +60,7 @@ static void
 assert_plays (QuoRun *run, QuoTime from, QuoTime to, gboolean draws_messages)
 {
   g_autoptr (QuoTimetable) timetable
-    = quo_timetable_new (run, &(QuoPicture){ .from = from, .to = to }, draws_messages);
+    = quo_timetable_new (run, &(QuoPicture){ .from = from, .to = to }, NULL, draws_messages);
   g_autoptr (GArray) shots = list_shots (timetable);
   QuoShot before = { from };
   guint n_same = 0;
@@ -98,7 +98,7 @@ count_sentences (const char *more_keys, const QuoPicture *picture)
   g_autofree char *text = g_strdup_printf (
     "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '600ms'%s}", more_keys);
   g_autoptr (QuoRun) run = scenario_run_text (g_strdelimit (text, "'", '"'));
-  g_autoptr (QuoTimetable) timetable = quo_timetable_new (run, picture, TRUE);
+  g_autoptr (QuoTimetable) timetable = quo_timetable_new (run, picture, NULL, TRUE);
   g_autoptr (GArray) shots = list_shots (timetable);
   guint n = 0;
 

@@ -9,9 +9,9 @@
 #include "diagram/pages/slideshow/layout.h"
 #include "diagram/shared/axis/moment.h"
 #include "diagram/shared/hidden-boxes.h"
+#include "diagram/views/figure/live.h"
 #include "scene/finish.h"
 #include "scene/words.h"
-#include "story/figure/story.h"
 #include "story/moments/moments.h"
 
 #include <math.h>
@@ -21,6 +21,10 @@
 
 /* Lanes continue on at most so many further pages. */
 #define CONTINUATIONS_MAX 60
+
+/* The text of a view that scrolls shrinks at most so many times, each by at least this factor. */
+#define SHRINK_STEPS 12
+#define SHRINK       0.98
 
 struct _QuoFrames
 {
@@ -117,16 +121,42 @@ lay_out (QuoFrames *self, const QuoView *view, gboolean is_revealed)
 }
 
 /* The sentences replace the headings and the notes, which would tell the future. */
-static void
-lay_out_lanes (QuoFrames *self, const char *const *sentences)
+static QuoPicture
+find_still (QuoRun *run, const QuoPicture *picture)
 {
-  QuoRun *run = quo_diagram_run (self->diagram);
-  QuoPicture still = self->picture;
+  QuoPicture still = *picture;
 
   still.is_whole = TRUE;
   still.to = still.to < quo_run_end (run) ? still.to : 0;
   still.hidden |= QUO_FIGURE_NARRATION | QUO_FIGURE_CARDS | QUO_HIDDEN_BOXES;
+  return still;
+}
 
+/**
+ * quo_frames_find_excerpt:
+ * @picture: as for quo_frames_new()
+ *
+ * Returns: (transfer none) (nullable): what the frames draw, if that is a selection from the run.
+ *   It is valid until @diagram is drawn.
+ */
+const QuoStory *
+quo_frames_find_excerpt (QuoDiagram *diagram, const QuoPicture *picture)
+{
+  if (!quo_diagram_class_tells_story (quo_diagram_class (diagram)))
+    return NULL;
+
+  QuoPicture still = find_still (quo_diagram_run (diagram), picture);
+  QuoView view = quo_picture_view (diagram, &still);
+  const QuoStory *story = quo_figure_view_story (diagram, &view);
+
+  return story->is_excerpt || story->n_operations_omitted > 0 ? story : NULL;
+}
+
+static void
+lay_out_lanes (QuoFrames *self, const char *const *sentences)
+{
+  QuoRun *run = quo_diagram_run (self->diagram);
+  QuoPicture still = find_still (run, &self->picture);
   QuoView view = quo_picture_view (self->diagram, &still);
 
   quo_picture_cede_legend (self->diagram, &view);
@@ -152,6 +182,44 @@ fit_state (QuoFrames *self)
   g_autoptr (QuoShowLayout) layout = lay_out (self, &self->view, FALSE);
 
   self->scale = fmax (quo_show_layout_text_size (layout) / QUO_PICTURE_SMALL_TEXT, least);
+}
+
+static void
+set_scale (QuoFrames *self, double scale)
+{
+  self->scale = scale;
+  self->view.viewport.width = self->room.width / scale;
+  self->view.viewport.height = self->room.height / scale;
+}
+
+/* Returns the share of the view that is in sight across its time axis, or else of its height. */
+static double
+find_share_across (QuoFrames *self)
+{
+  double width = 0, height = 0;
+  QuoStrip strip;
+
+  quo_diagram_extent (self->diagram, &self->view, &width, &height);
+
+  gboolean runs_down
+    = quo_diagram_strip (self->diagram, &self->view, 0, 0, &strip) && !strip.is_sideways;
+
+  return runs_down ? ceil (self->view.viewport.width) / width
+                   : ceil (self->view.viewport.height) / height;
+}
+
+/* A view scrolls only with time, so all its lanes must be in sight. */
+static void
+fit_across (QuoFrames *self)
+{
+  for (guint i = 0; i < SHRINK_STEPS; i++)
+    {
+      double share = find_share_across (self);
+
+      if (share >= 1)
+        return;
+      set_scale (self, self->scale * fmin (share, SHRINK));
+    }
 }
 
 /**
@@ -191,8 +259,9 @@ quo_frames_new (QuoDiagram *diagram,
     lay_out_lanes (self, content->sentences);
   else
     fit_state (self);
-  self->view.viewport.width = self->room.width / self->scale;
-  self->view.viewport.height = self->room.height / self->scale;
+  set_scale (self, self->scale);
+  if (self->lanes == NULL)
+    fit_across (self);
   return self;
 }
 

@@ -5,6 +5,7 @@
  * a still picture. */
 
 #include "diagram/pages/picture/picture.h"
+#include "story/figure/story.h"
 
 G_BEGIN_DECLS
 
@@ -22,6 +23,7 @@ typedef struct
   QuoTime resolution;           /* that the clock needs */
 } QuoFramesContent;
 
+const QuoStory *quo_frames_find_excerpt (QuoDiagram *diagram, const QuoPicture *picture);
 QuoFrames *quo_frames_new (QuoDiagram *diagram,
                            const QuoPicture *picture,
                            QuoMetrics *metrics,
