@@ -11,7 +11,6 @@ Arguments: the source directory, the build directory.
 import os
 import re
 import runpy
-import struct
 import sys
 import tempfile
 from pathlib import Path
@@ -65,20 +64,22 @@ def diagrams_are_readable():
         assert smallest * min(float(width), COLUMN_WIDTH) / float(units) >= 10, path
 
 
-def the_window_leads_four_animations_in_two_rows() -> None:
-    opening = README.split('```')[0]
-    paths = re.findall(r'\]\((\S+\.gif)\)', opening)
-    tap.same(Path(paths[0]).name, 'drag.gif')
-    gifs = [(SOURCE / path).read_bytes() for path in paths]
+
+def the_commands_and_the_window_lead_one_row_of_pictures():
+    introduction, commands, window, row = README.split('\n\n')[1:5]
+    assert 'GTK 4' in introduction
+    tap.same(re.findall(r'^\S+', commands, re.M)[1:3], ['./build-aux/start', './build-aux/check'])
+    assert window.endswith('(data/screenshots/drag.gif)')
     endless_loop = b'NETSCAPE2.0\x03\x01\x00\x00'
-    tap.same([endless_loop in gif for gif in gifs], [True] * 5)
-    for row in gifs[1:3], gifs[3:]:
-        widths, heights = zip(*(struct.unpack_from('<HH', gif, 6) for gif in row))
-        assert sum(widths) + SPACE_WIDTH <= COLUMN_WIDTH, widths
-        tap.same(*heights)
+    assert endless_loop in (SOURCE / 'data/screenshots/drag.gif').read_bytes()
+    sizes = [re.search(r'width="([\d.]+)" height="([\d.]+)"', (SOURCE / path).read_text('utf-8'))
+             for path in re.findall(r'\]\((\S+\.svg)\)', row)]
+    tap.same(len(sizes), 4)
+    assert sum(float(size[1]) + SPACE_WIDTH for size in sizes) - SPACE_WIDTH <= COLUMN_WIDTH
+    tap.same(len({size[2] for size in sizes}), 1)
 
 
 tap.run('/app/readme', [
-    commands_succeed, the_window_leads_four_animations_in_two_rows, diagrams_are_readable,
+    commands_succeed, the_commands_and_the_window_lead_one_row_of_pictures, diagrams_are_readable,
     *[(links_resolve, path.relative_to(SOURCE).as_posix()) for path in DOCUMENTS],
 ])
