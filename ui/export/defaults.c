@@ -368,7 +368,8 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, const QuoPictur
   char *conclusion = may_conclude (self, is_figure) ? conclude (self, asked) : NULL;
 
   /* The picture of an earlier moment would seem to contradict it. */
-  if (conclusion != NULL && is_given_moment && is_other_moment (self))
+  if (conclusion != NULL && is_given_moment && is_other_moment (self)
+      && !quo_caption_is_partial (self->run))
     {
       g_autofree char *outcome = conclusion;
 

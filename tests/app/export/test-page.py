@@ -222,6 +222,15 @@ def a_card_names_the_transaction_of_its_state():
     assert sorted(states) == ['aborted T2', 'aborted T2', 'prepared T1'], states
 
 
+def a_partial_run_is_not_called_whole():
+    path = write('partial', {**BLOCKED, 'until': '5s', 'limits': {'time': '3500ms'}})
+    for options in [], ['--view', 'network', '--at', '500ms'], ['--view', 'figure']:
+        result = cli('export', path, *options, '-o', '-', status=4)
+        words = ' '.join(ElementTree.fromstring(result.out).itertext())
+        contains(words, 'The run was cut short: the limit of 3.5 s')
+        assert 'whole run' not in words, words
+
+
 sys.exit(run_claims('/app/page', [
     generated_runs_have_the_sentence_and_readable_text,
     an_overview_has_the_sentence,
@@ -233,4 +242,5 @@ sys.exit(run_claims('/app/page', [
     a_fixed_size_is_never_split,
     a_card_names_the_transaction_of_its_state,
     the_picture_shows_what_its_sentence_names,
+    a_partial_run_is_not_called_whole,
 ]))

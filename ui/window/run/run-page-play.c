@@ -75,7 +75,8 @@ play_paced (QuoRunPage *self)
   quo_player_play (self->player);
 }
 
-/* A file stays paused if it opens at a failure or in Algorithm, or if the user has moved on. */
+/* A file stays paused if it opens at a failure or in Algorithm, or if the user has moved on or
+ * cancelled its simulation. */
 static void
 play_first_run (QuoRunPage *self)
 {
@@ -87,7 +88,8 @@ play_first_run (QuoRunPage *self)
 
   gboolean is_watching
     = quo_run_page_has_tabs (self) && !self->tabbed.shows_algorithm && !self->is_explaining;
-  gboolean is_playable = quo_run_status (run) != QUO_SIM_PROGRAM && quo_run_end (run) > 0;
+  gboolean is_playable = quo_run_status (run) != QUO_SIM_PROGRAM
+                         && quo_run_status (run) != QUO_SIM_CANCELLED && quo_run_end (run) > 0;
 
   if (is_watching && is_playable && quo_document_time (self->document) == 0)
     play_paced (self);

@@ -11,6 +11,7 @@ G_BEGIN_DECLS
 char *quo_caption_beat (const QuoStory *story, guint nth);
 
 /* Whether the story is an excerpt, and what it leaves out; it may be empty. */
+gboolean quo_caption_is_partial (QuoRun *run);
 char *quo_caption_footnote (const QuoStory *story);
 
 /* The sentence under the title, or NULL. */

@@ -273,11 +273,13 @@ is_outside (QuoRun *run, const QuoStoryRequest *request, const QuoFinding *findi
 }
 
 /* It is the author's, or else it states the answer's subject. */
-char *
-quo_caption_conclusion (QuoRun *run, const QuoStoryRequest *request, gboolean omits_sources)
+static char *
+word_conclusion (QuoRun *run,
+                 const QuoAnswer *answer,
+                 const QuoStoryRequest *request,
+                 gboolean omits_sources)
 {
   int model = (int) request->model - 1;
-  g_autoptr (QuoAnswer) answer = quo_answer_new (run, model, request->verdicts);
   const QuoFinding *finding = quo_answer_find_in_period (answer, run, request->from, request->to);
   gboolean has_range = request->from > 0 || request->to > 0;
 
@@ -285,7 +287,7 @@ quo_caption_conclusion (QuoRun *run, const QuoStoryRequest *request, gboolean om
     return copy_conclusion (run, answer);
   if (model < 0 && !has_range && quo_run_scenario (run) != NULL && is_told_by_headline (answer))
     return (request->has_all_beats ? word_closing : word_headline) (run, answer);
-  if (finding == NULL || (finding->kind == &quo_kind_run && !quo_run_is_cut_short (run)))
+  if (finding == NULL || finding->kind == &quo_kind_run)
     return NULL;
 
   const QuoFinding *supplement = answer->subject.supplement;
@@ -319,6 +321,35 @@ quo_caption_conclusion (QuoRun *run, const QuoStoryRequest *request, gboolean om
   return g_string_free (text, FALSE);
 }
 
+/* Whether the run ended early, for any reason. No caption may then speak of the whole run. */
+gboolean
+quo_caption_is_partial (QuoRun *run)
+{
+  g_autofree char *reason = quo_run_limit_text (run);
+
+  return reason != NULL;
+}
+
+/* The conclusion of a partial run begins with the reason for its early end. */
+char *
+quo_caption_conclusion (QuoRun *run, const QuoStoryRequest *request, gboolean omits_sources)
+{
+  g_autoptr (QuoAnswer) answer = quo_answer_new (run, (int) request->model - 1, request->verdicts);
+  g_autofree char *conclusion = word_conclusion (run, answer, request, omits_sources);
+
+  if (!quo_caption_is_partial (run))
+    return g_steal_pointer (&conclusion);
+
+  const QuoFinding *end = quo_answer_find (answer, &quo_kind_run);
+  GString *text = g_string_new (NULL);
+
+  g_assert (end != NULL);
+  quo_sentences_append_printf (text, C_ ("verdict", "%s: %s"), end->title, end->sentence);
+  quo_sentences_append (text, conclusion);
+  quo_sentences_end (text);
+  return g_string_free (text, FALSE);
+}
+
 static void
 add_omitted_captions (GString *text, const QuoStory *story)
 {
@@ -343,7 +374,7 @@ add_omitted_messages (GString *text, const QuoStory *story)
 
   g_autofree char *messages = g_strdup_printf (ngettext ("%u message", "%u messages", n), n);
 
-  if (story->is_excerpt)
+  if (story->is_excerpt || quo_caption_is_partial (story->run))
     quo_sentences_append_printf (text, _ ("Not drawn in this period: %s."), messages);
   else
     /* Translators: %s is a number of messages, such as “12 messages”. */
@@ -358,7 +389,10 @@ quo_caption_footnote (const QuoStory *story)
   g_autofree char *end = quo_trace_time_text (trace, quo_run_end (story->run), 3);
   guint n_operations = story->n_operations_omitted, n_nodes = story->n_nodes_omitted;
 
-  if (story->is_excerpt)
+  if (story->is_excerpt && quo_caption_is_partial (story->run))
+    /* Translators: %s is a duration. */
+    quo_sentences_append_printf (text, _ ("Excerpt (partial run: %s)."), end);
+  else if (story->is_excerpt)
     /* Translators: %s is a duration. */
     quo_sentences_append_printf (text, _ ("Excerpt (whole run: %s)."), end);
   add_omitted_messages (text, story);
