@@ -551,6 +551,23 @@ the_dialog_fits_its_window (Fixture *fixture, gconstpointer data)
     }
 }
 
+static void
+an_export_under_way_offers_cancel (Fixture *fixture, gconstpointer data)
+{
+  open_raft (fixture);
+
+  GtkWidget *dialog = open_slides (fixture);
+  GtkButton *button = control (dialog, "close_button");
+  g_autofree char *path = g_build_filename (fixture->folder, "missing", "deck.pdf", NULL);
+
+  g_assert_cmpstr (gtk_button_get_label (button), ==, "_Close");
+  quo_export_dialog_save (QUO_EXPORT_DIALOG (dialog), path);
+  g_assert_cmpstr (gtk_button_get_label (button), ==, "_Cancel");
+  wait_until (gtk_widget_get_sensitive (control (dialog, "export_button")));
+  g_assert_cmpstr (gtk_button_get_label (button), ==, "_Close");
+  close_dialog (fixture, dialog);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -567,6 +584,7 @@ main (int argc, char **argv)
     { "an-outdated-caption-is-kept-or-removed", an_outdated_caption_is_kept_or_removed, AS_USER },
     { "the-first-outdated-caption-is-in-sight", the_first_outdated_caption_is_in_sight, AS_USER },
     { "a-lesson-is-read-only", a_lesson_is_read_only, AS_USER },
+    { "an-export-under-way-offers-cancel", an_export_under_way_offers_cancel, AS_USER },
     { "the-dialog-fits-its-window", the_dialog_fits_its_window, AS_USER },
   };
 

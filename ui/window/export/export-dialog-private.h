@@ -101,6 +101,7 @@ void quo_export_slides_add_list (QuoExportDialog *self);
 void quo_export_slides_show (QuoExportDialog *self, const QuoExportResult *result);
 
 void quo_export_dialog_changed (QuoExportDialog *self);
+void quo_export_dialog_name_exit (QuoExportDialog *self);
 void quo_export_dialog_say (QuoExportDialog *self, const char *text, gboolean is_error);
 void quo_export_dialog_show_progress (const QuoProgress *progress, gpointer user_data);
 void quo_export_dialog_end_job (QuoExportDialog *self, QuoJob **slot);

@@ -93,6 +93,17 @@ on_source (QuoExportDialog *self)
   on_content_changed (self);
 }
 
+/* Closing keeps the edits of slides, so it cancels nothing there unless an export is under way. */
+void
+quo_export_dialog_name_exit (QuoExportDialog *self)
+{
+  gboolean cancels = self->slide_list == NULL || self->exporting != NULL;
+  const char *name = cancels ? _ ("_Cancel") : _ ("_Close");
+
+  gtk_button_set_label (GTK_BUTTON (self->close_button), name);
+  quo_set_name (self->close_button, name);
+}
+
 /* Replaces the job in @slot with a new export. */
 static void
 start (QuoExportDialog *self,
@@ -156,6 +167,7 @@ on_written (gpointer data, const GError *error, gpointer user_data)
 
   quo_export_dialog_end_job (self, &self->exporting);
   gtk_widget_set_sensitive (self->export_button, TRUE);
+  quo_export_dialog_name_exit (self);
   if (result == NULL)
     {
       quo_export_dialog_say (self, error->message, TRUE);
@@ -208,6 +220,7 @@ write_picture (QuoExportDialog *self, const char *path)
   start (self, &self->exporting, &choice, path, on_written);
   if (self->exporting != NULL)
     gtk_widget_set_sensitive (self->export_button, FALSE);
+  quo_export_dialog_name_exit (self);
 }
 
 static void on_export (QuoExportDialog *self);

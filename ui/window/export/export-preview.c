@@ -27,6 +27,8 @@ quo_export_dialog_show_progress (const QuoProgress *progress, gpointer user_data
 {
   QuoExportDialog *self = user_data;
 
+  if (self->exporting != NULL)
+    quo_export_dialog_say (self, _ ("Exporting…"), FALSE);
   gtk_widget_set_visible (GTK_WIDGET (self->progress), TRUE);
   if (progress->fraction > 0)
     gtk_progress_bar_set_fraction (self->progress, progress->fraction);
@@ -178,9 +180,10 @@ on_slow_preview (const QuoProgress *progress, gpointer user_data)
 {
   QuoExportDialog *self = user_data;
 
+  if (self->exporting != NULL)
+    return;
   quo_export_dialog_say (self, _ ("Drawing…"), FALSE);
-  if (self->exporting == NULL)
-    quo_export_dialog_show_progress (progress, self);
+  quo_export_dialog_show_progress (progress, self);
 }
 
 static gboolean

@@ -242,8 +242,7 @@ quo_export_slides_add_list (QuoExportDialog *self)
   g_signal_connect_swapped (self->slide_list, "selected", G_CALLBACK (show_selected_slide), self);
   if (is_editable)
     offer_edits (self);
-  gtk_button_set_label (GTK_BUTTON (self->close_button), _ ("_Close"));
-  quo_set_name (self->close_button, _ ("_Close"));
+  quo_export_dialog_name_exit (self);
   rearrange_form (self);
   fit_to_parent (self);
   gtk_widget_child_focus (GTK_WIDGET (self->slide_list), GTK_DIR_TAB_FORWARD);
