@@ -29,7 +29,8 @@ typedef enum
   QUO_CLI_BOUNDS   = 1 << 1, /* --initial, --within, --versions */
   QUO_CLI_READING  = 1 << 2, /* --read-as and the other options for traces */
   QUO_CLI_PROGRAM  = 1 << 3, /* --program */
-  QUO_CLI_VERBOSE  = 1 << 4  /* --verbose */
+  QUO_CLI_VERBOSE  = 1 << 4, /* --verbose */
+  QUO_CLI_FOLDER   = 1 << 5  /* no option: --output may be a new folder, so the command checks it */
 } QuoCliShared;
 
 typedef struct
@@ -131,6 +132,8 @@ QuoExit      quo_cli_limit        (QuoRun              *run);
 void         quo_cli_protect      (const char          *path);
 gboolean     quo_cli_is_stdout    (const char          *path);
 gboolean     quo_cli_may_write    (const char          *path,
+                                   GError             **error);
+gboolean     quo_cli_check_folder (const char          *path,
                                    GError             **error);
 gboolean     quo_cli_output       (const char          *path,
                                    const void          *data,

@@ -7,6 +7,7 @@
 #include "base/error.h"
 #include "cli/commands/describe/complete.h"
 #include "cli/output/columns.h"
+#include "cli/output/interrupt.h"
 #include "cli/output/memory-guard.h"
 #include "places.h"
 
@@ -19,7 +20,7 @@ static const QuoCommand commands[] = {
   { "run", "FILE…", N_("Simulate a scenario and report the result"),
     quo_command_run, ANY_RUN | QUO_CLI_BOUNDS | QUO_CLI_VERBOSE },
   { "export", "FILE -o OUT", N_("Export a figure, an animation, a lesson or a course"),
-    quo_command_export, ANY_RUN | QUO_CLI_BOUNDS },
+    quo_command_export, ANY_RUN | QUO_CLI_BOUNDS | QUO_CLI_FOLDER },
   { "convert", "FILE", N_("Convert a run to Mermaid, PlantUML, ShiViz or OTLP"),
     quo_command_convert, ANY_RUN },
   { "views", "FILE", N_("List the views available for a file"),
@@ -130,6 +131,7 @@ main (int   argc,
 {
   quo_places_set_up ();
   quo_cli_open ();
+  quo_cli_prepare_interrupts ();
   quo_cli_guard_memory ();
 
   return quo_cli_close (run_command (argc, argv));

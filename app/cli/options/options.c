@@ -118,6 +118,9 @@ check_files (const GOptionEntry  *own,
 
       if (path != NULL && !quo_cli_may_write (path, error))
         return FALSE;
+      if (g_str_equal (own->long_name, "output") && (shared & QUO_CLI_FOLDER) == 0
+          && !quo_cli_check_folder (path, error))
+        return FALSE;
       if (path != NULL && quo_cli_is_stdout (path))
         quo_cli_reserve_stdout ();
     }

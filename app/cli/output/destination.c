@@ -7,6 +7,8 @@
 #include "base/file.h"
 #include "base/system.h"
 
+#include <errno.h>
+
 /* Maps the identity of each input file to its name on the command line. */
 static GHashTable *inputs;
 
@@ -46,6 +48,28 @@ quo_cli_may_write (const char *path, GError **error)
                g_str_equal (path, "-") ? _ ("standard output") : path,
                g_str_equal (input, "-") ? _ ("standard input") : input);
 
+  return FALSE;
+}
+
+/* Fails if @path is a new file whose folder cannot take it. Commands call this before their work.
+ * NULL is standard output. */
+gboolean
+quo_cli_check_folder (const char *path, GError **error)
+{
+  if (path == NULL || quo_cli_is_stdout (path) || g_file_test (path, G_FILE_TEST_EXISTS))
+    return TRUE;
+
+  g_autofree char *folder = g_path_get_dirname (path);
+  /* This name is valid only inside a folder. */
+  g_autofree char *inside = g_build_filename (folder, ".", NULL);
+
+  if (quo_path_is_accessible (inside, TRUE))
+    return TRUE;
+
+  int code = errno;
+
+  g_set_error (error, G_FILE_ERROR, g_file_error_from_errno (code), _ ("%s: cannot be written: %s"),
+               path, g_strerror (code));
   return FALSE;
 }
 

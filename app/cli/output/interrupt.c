@@ -2,7 +2,13 @@
 
 #include "cli/output/interrupt.h"
 
+#include "cli/output/progress-line.h"
+
 #include <signal.h>
+#include <string.h>
+#include <unistd.h>
+
+#define COLUMNS_MAX 256
 
 /* Both are atomic, because any thread can receive the signal. */
 static gint caught_signal;
@@ -29,6 +35,29 @@ set_handler (int number, void (*handler) (int))
 #endif
 }
 
+/* Erases the line of progress without its lock or stdio, which the interrupted thread may hold. */
+static void
+on_fatal_signal (int number)
+{
+  char blank[COLUMNS_MAX + 2];
+  gsize width = (gsize) MIN (quo_progress_line_extent (), COLUMNS_MAX);
+
+  memset (blank, ' ', sizeof blank);
+  blank[0] = blank[width + 1] = '\r';
+  if (width > 0)
+    (void) !write (STDERR_FILENO, blank, width + 2);
+  set_handler (number, SIG_DFL);
+  (void) raise (number);
+}
+
+/* Call this once. A signal that the parent has chosen to ignore stays ignored. */
+void
+quo_cli_prepare_interrupts (void)
+{
+  set_handler (SIGINT, signal (SIGINT, SIG_DFL) == SIG_IGN ? SIG_IGN : on_fatal_signal);
+  set_handler (SIGTERM, signal (SIGTERM, SIG_DFL) == SIG_IGN ? SIG_IGN : on_fatal_signal);
+}
+
 /* Returns a cancellation flag that either signal sets. The caller may set it too. */
 volatile gint *
 quo_cli_catch_interrupts (void)
@@ -45,8 +74,8 @@ quo_cli_release_interrupts (void)
 {
   if (quo_cli_was_interrupted ())
     return;
-  set_handler (SIGINT, SIG_DFL);
-  set_handler (SIGTERM, SIG_DFL);
+  set_handler (SIGINT, on_fatal_signal);
+  set_handler (SIGTERM, on_fatal_signal);
 }
 
 gboolean

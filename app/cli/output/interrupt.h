@@ -7,6 +7,7 @@
 
 G_BEGIN_DECLS
 
+void quo_cli_prepare_interrupts (void);
 volatile gint *quo_cli_catch_interrupts (void);
 void quo_cli_release_interrupts (void);
 gboolean quo_cli_was_interrupted (void);

@@ -13,6 +13,9 @@
 
 #define FIGURES_SIZE 48
 
+/* A terminal echoes Ctrl+C as “^C” at the end of the line. */
+#define ECHO_WIDTH 2
+
 static struct
 {
   gboolean is_open;
@@ -23,7 +26,7 @@ static struct
   int width;    /* of @text, in columns */
   double done;  /* from 0 to 1 */
   gint64 since; /* when there was last output, or no work */
-  int n_drawn;  /* the columns that it takes up on the terminal */
+  int n_drawn;  /* the columns that it takes up on the terminal; written atomically */
 } line;
 
 static void
@@ -37,16 +40,25 @@ draw (gint64 elapsed)
                              : snprintf (figures, sizeof figures, "  %d:%02d", minutes, seconds);
   int width = line.width + length;
 
-  line.n_drawn = MAX (line.n_drawn, width);
+  g_atomic_int_set (&line.n_drawn, MAX (line.n_drawn, width));
   (void) fprintf (stderr, "\r%s%s%*s", line.text, figures, line.n_drawn - width, "");
+}
+
+/* Returns the number of columns to erase, or 0. A signal handler may call this. */
+int
+quo_progress_line_extent (void)
+{
+  int n_drawn = g_atomic_int_get (&line.n_drawn);
+
+  return n_drawn > 0 ? n_drawn + ECHO_WIDTH : 0;
 }
 
 static void
 erase (void)
 {
   if (line.n_drawn > 0)
-    (void) fprintf (stderr, "\r%*s\r", line.n_drawn, "");
-  line.n_drawn = 0;
+    (void) fprintf (stderr, "\r%*s\r", quo_progress_line_extent (), "");
+  g_atomic_int_set (&line.n_drawn, 0);
 }
 
 static gpointer

@@ -11,6 +11,7 @@ G_BEGIN_DECLS
 void quo_progress_line_open (void);
 void quo_progress_line_set (const char *text, int width, double done);
 void quo_progress_line_end (void);
+int quo_progress_line_extent (void);
 void quo_progress_line_hold (FILE *stream);
 void quo_progress_line_release (FILE *stream);
 

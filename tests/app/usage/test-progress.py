@@ -62,6 +62,7 @@ class Terminal:
     def interrupt(self):
         self.press_ctrl_c()
         same(self.finish(), -signal.SIGINT)
+        assert re.search(ERASED + r'\Z', self.shown), self.shown
 
 
 def new_folder():
@@ -116,6 +117,18 @@ def an_interrupted_drawing_keeps_the_old_file():
     same(contents(folder), {'a.svg': b'old'})
 
 
+def a_missing_folder_is_reported_before_the_work():
+    """The input is a pipe that never ends, so a command that began its work would time out."""
+    Path('file').touch()
+    for command, option in (('export', '-o'), ('search', '-o'), ('convert', '-o'),
+                            ('run', '--save')):
+        for path, reason in ('none/a.svg', 'No such file'), ('file/a.svg', 'Not a directory'):
+            with subprocess.Popen([PROGRAM, command, '-', option, path], stdin=subprocess.PIPE,
+                                  stderr=subprocess.PIPE, text=True) as process:
+                same(process.wait(timeout=60), 1)
+                contains(process.stderr.read(), f'{path}: cannot be written: {reason}')
+
+
 def interrupt_after_first_file(words, first, second):
     """Returns the files that remain. The second one is a pipe, at which the export has to wait."""
     folder = new_folder()
@@ -156,5 +169,5 @@ if __name__ == '__main__':
         a_simulation_shows_progress, what_if_shows_progress,
         work_that_reports_nothing_shows_a_clock, output_begins_on_an_empty_line,
         an_interrupted_drawing_keeps_the_old_file, a_deck_that_is_being_written_is_completed,
-        frames_stop_after_a_whole_one,
+        frames_stop_after_a_whole_one, a_missing_folder_is_reported_before_the_work,
     ]))

@@ -875,15 +875,16 @@ export_files (int    argc,
 
   if (options.web_page != NULL && !is_course)
     return quo_cli_usage ("%s", _("--web-page applies only to the site of a course"));
-  if (argc > 2)
-    return parse_options (&options, &request.options)
-           ? draw_worksheet (&request, &options, argv + 1, (guint) argc - 1) : QUO_EXIT_USAGE;
   if (is_course)
     return check_steps (&options, TRUE) && parse_theme (options.theme, &(QuoFigureSpec) { 0 })
            ? quo_cli_export_site (argv[1], options.output, options.theme, options.web_page)
            : QUO_EXIT_USAGE;
   if (!parse_options (&options, &request.options))
     return QUO_EXIT_USAGE;
+  if (!quo_cli_check_folder (options.output, &error))
+    return quo_cli_fail (error);
+  if (argc > 2)
+    return draw_worksheet (&request, &options, argv + 1, (guint) argc - 1);
 
   if (options.view == NULL && options.selected == NULL && options.only == NULL)
     quo_cli_read_for_slide ();

@@ -871,7 +871,7 @@ quo_command_run (int    argc,
                                   "in the scenario with --set"));
   if (!parse_events (events_name, only, &events))
     return QUO_EXIT_USAGE;
-  if (!quo_cli_check_log_directory (logs, &error))
+  if (!quo_cli_check_log_directory (logs, &error) || !quo_cli_check_folder (save, &error))
     return quo_cli_refuse (error);
 
   return quo_cli_batch (argv + 1, format_name, run_file,

@@ -12,9 +12,6 @@
 #include "experiment/session.h"
 #include "scenario/warnings.h"
 
-#include "base/system.h"
-
-#include <errno.h>
 #include <glib/gstdio.h>
 
 #define INPUT_BYTES_MAX (256U << 20)
@@ -134,13 +131,7 @@ fail_to_record (const char *file, QuoScenario *scenario, const GError *error)
 static gboolean
 check_output (const char *path, GError **error)
 {
-  g_autofree char *folder = g_path_get_dirname (path);
-
-  if (quo_cli_is_stdout (path))
-    return TRUE;
-  if (!g_file_test (path, G_FILE_TEST_EXISTS) && !quo_path_is_accessible (folder, TRUE))
-    g_set_error_literal (error, G_FILE_ERROR, G_FILE_ERROR_FAILED, g_strerror (errno));
-  else if (quo_file_can_replace (path, error))
+  if (quo_cli_is_stdout (path) || quo_file_can_replace (path, error))
     return TRUE;
   g_prefix_error (error, _ ("%s: cannot be written: "), path);
 
