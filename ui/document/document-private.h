@@ -57,6 +57,7 @@ typedef struct
   guint rest_source;
   QuoAnswerDepth depth; /* that is finished */
   gboolean is_requested;
+  gboolean is_cancelled; /* until the next edit or request */
   gboolean defers_remedies;
   gboolean wants_remedies; /* although they are deferred */
   gboolean is_playing;
@@ -111,6 +112,7 @@ struct _QuoDocument
   GFile *source;         /* what was read, if it cannot be saved to; or NULL */
   QuoConventions conventions; /* that it was read with */
   double progress;       /* 0: nothing to show yet */
+  QuoJob *awaited;       /* the slow job that is shown, see wait.h; or NULL */
 
   QuoTime time;
   QuoTime ahead;

@@ -526,6 +526,8 @@ quo_document_class_init (QuoDocumentClass *klass)
    * no longer applies. */
   g_signal_new ("no-effect", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 1, G_TYPE_STRING);
+  g_signal_new ("waiting", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 1, G_TYPE_STRING);
   g_signal_new ("narrated", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 0);
   quo_document_signals[QUO_DOCUMENT_FAILED]
@@ -665,7 +667,8 @@ quo_document_progress (QuoDocument *self)
  * quo_document_cancel:
  *
  * Stops making a run. The one that was there stays, and the edit that asked for
- * the new one is taken back. Otherwise stops the check, and keeps the verdicts reached so far.
+ * the new one is taken back. Otherwise stops the slow job that is shown, or else the check, and
+ * keeps the verdicts reached so far.
  */
 void
 quo_document_cancel (QuoDocument *self)
@@ -675,6 +678,8 @@ quo_document_cancel (QuoDocument *self)
     quo_job_cancel (self->reading);
   else if (self->job != NULL)
     quo_job_cancel (self->job);
+  else if (self->awaited != NULL && self->progress == 0)
+    quo_job_cancel (self->awaited);
   else if (self->judge != NULL)
     quo_job_cancel (self->judge);
 }

@@ -6,6 +6,7 @@
 #include "base/gettext.h"
 #include "document/document-private.h"
 #include "document/pending.h"
+#include "document/wait.h"
 #include "scenario/settings.h"
 
 /* During a drag, experiments wait until the pointer rests, so that they delay no picture. */
@@ -71,10 +72,23 @@ static void
 on_deepened (gpointer result, const GError *unused, gpointer user_data)
 {
   QuoDocument *self = user_data;
+  QuoInvestigation *state = &self->investigation;
 
-  g_clear_pointer (&self->investigation.job, quo_job_stop);
-  self->investigation.depth++;
+  state->is_cancelled = quo_job_is_cancelled (state->job);
+  g_clear_pointer (&state->job, quo_job_stop);
+  if (state->is_cancelled)
+    state->is_requested = FALSE;
+  else
+    state->depth++;
   quo_document_update_answer (self);
+}
+
+static const char *
+describe_experiment (QuoAnswerDepth depth)
+{
+  if (depth == QUO_DEPTH_RECOVERY)
+    return _ ("Testing recovery…");
+  return depth == QUO_DEPTH_CAUSE ? _ ("Finding the cause…") : _ ("Finding a remedy…");
 }
 
 static gboolean
@@ -88,6 +102,9 @@ start_next_depth (gpointer user_data)
   state->rest_source = 0;
   state->job = quo_job_start (deepen, g_memdup2 (&next, sizeof next), deepening_free, NULL,
                               on_deepened, self);
+  /* Nobody waits for a remedy that was not requested, and its search has a small budget. */
+  if (state->is_requested || next.depth < QUO_DEPTH_REMEDIES)
+    quo_document_await_job (self, state->job, describe_experiment (next.depth));
   return G_SOURCE_REMOVE;
 }
 
@@ -117,7 +134,7 @@ quo_document_investigate (QuoDocument *self)
     return;
   if (!state->is_requested)
     state->depth = MAX (state->depth, self->answer->depth);
-  if (state->depth >= goal)
+  if (state->depth >= goal || state->is_cancelled)
     return;
   if (self->preview.is_active && state->depth == QUO_DEPTH_OBSERVED)
     state->rest_source = quo_pending_add_timeout (REST_MS, start_next_depth, self);
@@ -134,7 +151,7 @@ quo_document_stop_investigating (QuoDocument *self)
   g_clear_pointer (&state->job, quo_job_stop);
   g_clear_handle_id (&state->rest_source, g_source_remove);
   state->depth = QUO_DEPTH_OBSERVED;
-  state->is_requested = state->wants_remedies = FALSE;
+  state->is_requested = state->is_cancelled = state->wants_remedies = FALSE;
 }
 
 /* An endless run is investigated only while it is paused. */
@@ -156,7 +173,13 @@ quo_document_is_investigating (QuoDocument *self)
   return self->investigation.job != NULL || self->investigation.rest_source != 0;
 }
 
-/* Whether the run may have a cause that is sought only on request. */
+gboolean
+quo_document_has_cancelled_investigation (QuoDocument *self)
+{
+  return self->investigation.is_cancelled;
+}
+
+/* Whether the run may have a cause that is sought only on request, as it is after a cancellation. */
 gboolean
 quo_document_can_request_cause (QuoDocument *self)
 {
@@ -166,7 +189,11 @@ quo_document_can_request_cause (QuoDocument *self)
     return FALSE;
   if (answer->grade < QUO_GRADE_IMPAIRED && !quo_answer_is_provisional (answer, self->run))
     return FALSE;
-  return answer->cause == NULL && !quo_run_can_rerun (self->run, QUO_EFFORT_DEFAULT)
+
+  gboolean needs_request
+    = self->investigation.is_cancelled || !quo_run_can_rerun (self->run, QUO_EFFORT_DEFAULT);
+
+  return answer->cause == NULL && needs_request
          && quo_run_can_rerun (self->run, QUO_EFFORT_REQUESTED);
 }
 

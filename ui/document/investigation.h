@@ -13,6 +13,7 @@ gboolean quo_answer_may_still_fail (const QuoAnswer *answer, QuoRun *run);
 const char *quo_answer_shown_headline (const QuoAnswer *answer);
 
 gboolean quo_document_is_investigating (QuoDocument *self);
+gboolean quo_document_has_cancelled_investigation (QuoDocument *self);
 gboolean quo_document_can_request_cause (QuoDocument *self);
 void quo_document_request_cause (QuoDocument *self);
 

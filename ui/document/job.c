@@ -201,6 +201,24 @@ quo_job_start (QuoJobFunc func,
   return self;
 }
 
+/**
+ * quo_job_set_timer:
+ * @tick: called every @interval_ms, instead of any earlier timer or watcher
+ * @end: (nullable): called when the job ends or is stopped
+ */
+void
+quo_job_set_timer (QuoJob *self,
+                   guint interval_ms,
+                   GSourceFunc tick,
+                   gpointer data,
+                   GDestroyNotify end)
+{
+  stop_watching (self);
+  self->timer = g_timeout_source_new (interval_ms);
+  g_source_set_callback (self->timer, tick, data, end);
+  g_source_attach (self->timer, g_main_context_get_thread_default ());
+}
+
 static gboolean
 on_timer (gpointer data)
 {
@@ -217,11 +235,8 @@ on_timer (gpointer data)
 void
 quo_job_watch (QuoJob *self, guint interval_ms, QuoJobWatcher watcher)
 {
-  stop_watching (self);
   self->watcher = watcher;
-  self->timer = g_timeout_source_new (interval_ms);
-  g_source_set_callback (self->timer, on_timer, self, NULL);
-  g_source_attach (self->timer, g_main_context_get_thread_default ());
+  quo_job_set_timer (self, interval_ms, on_timer, self, NULL);
 }
 
 /**

@@ -31,6 +31,11 @@ QuoJob *quo_job_start (QuoJobFunc func,
                        gpointer user_data);
 gboolean quo_jobs_are_pending (void);
 void quo_job_watch (QuoJob *self, guint interval_ms, QuoJobWatcher watcher);
+void quo_job_set_timer (QuoJob *self,
+                        guint interval_ms,
+                        GSourceFunc tick,
+                        gpointer data,
+                        GDestroyNotify end);
 void quo_job_cancel (QuoJob *self);
 void quo_job_wait (QuoJob *self);
 void quo_job_stop (QuoJob *self);

@@ -45,6 +45,7 @@ document_sources = files (
   'trial.c',
   'typed-history.c',
   'veto.c',
+  'wait.c',
 )
 
 marshallers = import ('gnome').genmarshal (

@@ -3,8 +3,8 @@
 /* The slides of a run are presented and exported, with the pointer and the keyboard. */
 
 #include "choosers.h"
+#include "gate.h"
 
-#include "sim/budget.h"
 #include "widget/progress-strip.h"
 
 #define COMMIT                                                                                     \
@@ -281,32 +281,6 @@ find_cancel (Fixture *fixture)
   GtkRevealer *revealer = GTK_REVEALER (find_widget (strip, GTK_TYPE_REVEALER));
 
   return gtk_revealer_get_child_revealed (revealer) ? find_button (strip, "_Cancel") : NULL;
-}
-
-/* While the test holds this lock, no job can begin a simulation. */
-static GRecMutex simulation_gate;
-
-static void
-wait_at_gate (guint64 max_bytes, gboolean is_starting)
-{
-  g_rec_mutex_lock (&simulation_gate);
-  g_rec_mutex_unlock (&simulation_gate);
-}
-
-static void
-close_gate (void)
-{
-  quo_budget_set_observer (wait_at_gate);
-  g_rec_mutex_lock (&simulation_gate);
-  idle_set_skips_jobs (TRUE);
-}
-
-static void
-open_gate (Fixture *fixture)
-{
-  g_rec_mutex_unlock (&simulation_gate);
-  idle_set_skips_jobs (FALSE);
-  wait_until_idle (fixture->window);
 }
 
 /* Presents a run without an end, whose slides need a simulation of their own. */

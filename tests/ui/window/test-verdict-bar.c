@@ -5,12 +5,14 @@
 #include "document/edit-review.h"
 #include "document/investigation.h"
 #include "document/preview.h"
+#include "export/request.h"
 #include "widget/common/names.h"
 #include "widget/timeline/scrubber.h"
 #include "window/results/answer-panel.h"
 #include "window/results/sentence-bar.h"
 #include "window/results/verdict-bar.h"
 
+#include "gate.h"
 #include "journey.h"
 
 #define STALE(more)                                                                       \
@@ -304,6 +306,69 @@ show_why_finds_the_cause_of_a_large_run (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (quo_document_time (document), ==, 120 * QUO_SECOND);
 }
 
+/* The gate must be closed. */
+static void
+cancel_wait (Fixture *fixture)
+{
+  wait_until (hands_find (fixture->window, "Cancel") != NULL);
+  wait_for_layout (fixture->window);
+  hands_click (hands_find (fixture->window, "Cancel"));
+  open_gate (fixture);
+  wait_until (hands_find (fixture->window, "Cancel") == NULL);
+}
+
+static void
+a_slow_search_for_the_cause_can_be_cancelled (Fixture *fixture, gconstpointer data)
+{
+  QuoDocument *document = fixture->document;
+
+  open_text (fixture, NO_MAJORITY ("120s", "121s"));
+  quo_player_pause (quo_window_player (fixture->window));
+  close_gate ();
+  quo_document_request_cause (document);
+  wait_until (hands_find (fixture->window, "Finding the cause…") != NULL);
+  cancel_wait (fixture);
+  g_assert_null (quo_document_answer (document)->cause);
+  click_label (fixture, "Show Why");
+  finish (fixture);
+  g_assert_nonnull (quo_document_answer (document)->cause);
+}
+
+static void
+a_slow_search_for_tolerated_failures_can_be_cancelled (Fixture *fixture, gconstpointer data)
+{
+  open_text (fixture, "{'quorate': 1, 'until': '1s', 'protocol': 'raft', 'nodes': 7}");
+  click_label (fixture, "Show Why");
+  finish (fixture);
+  close_gate ();
+  hands_click (hands_find (fixture->window, "Find the tolerated failures"));
+  cancel_wait (fixture);
+  g_assert_nonnull (hands_find (fixture->window, "Find the tolerated failures"));
+}
+
+static void
+a_cancelled_run_says_so_in_an_export (Fixture *fixture, gconstpointer data)
+{
+  QuoDocument *document = fixture->document;
+
+  begin_opening (fixture, "{'quorate': 1, 'until': '100000s', 'protocol': 'raft', 'nodes': 9,"
+                          " 'script': [{'at': '0s', 'do': 'crash', 'node': 'n1'}]}");
+  wait_until (quo_document_progress (document) > 0);
+  quo_document_cancel (document);
+  quo_document_wait_for_verdicts (document);
+  g_assert_false (quo_player_is_playing (quo_window_player (fixture->window)));
+  g_assert_cmpstr (quo_sentence_bar_text (part ("text")), !=, "");
+
+  QuoExportRequest request = { .run = quo_document_run (document),
+                               .picture = { .is_whole = TRUE },
+                               .options = { .format = QUO_EXPORT_SVG, .scale = 1 } };
+  g_autoptr (QuoExportResult) result = quo_export (&request, NULL);
+  gsize length = 0;
+  const char *svg = g_bytes_get_data (result->bytes, &length);
+
+  g_assert_nonnull (g_strstr_len (svg, (gssize) length, "cut short: the simulation was cancelled"));
+}
+
 static void
 closing_cancels_the_experiments (Fixture *fixture, gconstpointer data)
 {
@@ -555,6 +620,11 @@ main (int argc, char **argv)
       FULL_ONLY },
     { "show-why-finds-the-cause-of-a-large-run", show_why_finds_the_cause_of_a_large_run,
       FULL_ONLY },
+    { "a-slow-search-for-the-cause-can-be-cancelled", a_slow_search_for_the_cause_can_be_cancelled,
+      AS_USER | FULL_ONLY },
+    { "a-slow-search-for-tolerated-failures-can-be-cancelled",
+      a_slow_search_for_tolerated_failures_can_be_cancelled, AS_USER },
+    { "a-cancelled-run-says-so-in-an-export", a_cancelled_run_says_so_in_an_export, AS_USER },
     { "closing-cancels-the-experiments", closing_cancels_the_experiments, FULL_ONLY },
     { "an-endless-run-is-tested-when-paused", an_endless_run_is_tested_when_paused, FULL_ONLY },
     { "a-sweep-counts-runs-that-do-not-recover", a_sweep_counts_runs_that_do_not_recover,

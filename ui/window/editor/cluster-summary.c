@@ -7,6 +7,7 @@
 #include "base/quantile.h"
 #include "document/job.h"
 #include "document/pending.h"
+#include "document/wait.h"
 #include "explore/meaning.h"
 #include "json/members.h"
 #include "scenario/program.h"
@@ -164,8 +165,16 @@ on_tried (gpointer result, const GError *error, gpointer user_data)
   Meaning *self = user_data;
   g_autoptr (QuoMeaning) tried = result;
   QuoScenario *scenario = quo_document_scenario (self->document);
+  gboolean is_cancelled = quo_job_is_cancelled (self->work);
 
   g_clear_pointer (&self->work, quo_job_stop);
+  if (is_cancelled)
+    {
+      self->cluster = 0;
+      quo_form_group_close (QUO_FORM_GROUP (self->group));
+      show (self, _ ("Find the tolerated failures"));
+      return;
+    }
   if (tried != NULL && scenario != NULL)
     {
       add_tried (self, tried, quo_scenario_n_nodes (scenario));
@@ -184,10 +193,12 @@ start (gpointer data)
   QuoScenario *scenario = quo_document_scenario (self->document);
 
   self->timer = 0;
-  if (scenario != NULL)
-    self->work = quo_job_start (try_crashes, quo_scenario_ref (scenario),
-                                (GDestroyNotify) quo_scenario_unref,
-                                (GDestroyNotify) quo_meaning_free, on_tried, self);
+  if (scenario == NULL)
+    return G_SOURCE_REMOVE;
+  self->work
+    = quo_job_start (try_crashes, quo_scenario_ref (scenario), (GDestroyNotify) quo_scenario_unref,
+                     (GDestroyNotify) quo_meaning_free, on_tried, self);
+  quo_document_await_job (self->document, self->work, _ ("Finding the tolerated failures…"));
   return G_SOURCE_REMOVE;
 }
 

@@ -64,6 +64,12 @@ quo_form_group_show (QuoFormGroup *self,
   quo_sidebar_row_set (self->head, title, value, value_class);
 }
 
+void
+quo_form_group_close (QuoFormGroup *self)
+{
+  set_unfolded (self, FALSE);
+}
+
 /* Unfolds every row and section that contains @descendant. */
 void
 quo_form_group_open (GtkWidget *descendant)

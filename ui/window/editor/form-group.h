@@ -15,6 +15,7 @@ void quo_form_group_show (QuoFormGroup *self,
                           const char *title,
                           const char *value,
                           const char *value_class);
+void quo_form_group_close (QuoFormGroup *self);
 void quo_form_group_open (GtkWidget *descendant);
 GtkWidget *quo_form_fold_new (const char *title, GtkWidget *details);
 

@@ -25,6 +25,8 @@ quo_shown_fact (QuoDocument *document, QuoAnswerAspect aspect)
         = quo_run_status (run) == QUO_SIM_MORE && !quo_document_is_investigating (document);
       const char *state = is_postponed ? _ ("tested when paused") : _ ("testing…");
 
+      if (quo_document_has_cancelled_investigation (document))
+        state = _ ("test cancelled");
       return (QuoShownFact){ "–", "muted", _ ("Recovery"), state, state };
     }
 

@@ -278,6 +278,25 @@ quo_run_page_init (QuoRunPage *self)
   watch_use (self, self->right, G_CALLBACK (on_right_used));
 }
 
+static void
+on_waiting (QuoProgressStrip *progress, const char *text)
+{
+  if (text != NULL)
+    quo_progress_strip_pulse (progress, text, "win.cancel");
+  else
+    quo_progress_strip_end_pulse (progress);
+}
+
+static void
+add_progress (QuoRunPage *self)
+{
+  GtkWidget *progress = quo_progress_strip_new (self->document);
+
+  gtk_box_prepend (GTK_BOX (self->bars), progress);
+  g_signal_connect_object (self->document, "waiting", G_CALLBACK (on_waiting), progress,
+                           G_CONNECT_SWAPPED);
+}
+
 /**
  * quo_run_page_set_document:
  * @document: what is shown
@@ -299,7 +318,7 @@ quo_run_page_set_document (QuoRunPage *self,
   self->player = g_object_ref (player);
   self->settings = g_object_ref (settings);
   quo_run_page_init_sidebar (self);
-  gtk_box_prepend (GTK_BOX (self->bars), quo_progress_strip_new (document));
+  add_progress (self);
   quo_story_strip_set_document (self->story, document);
   quo_timeline_bar_set_document (self->transport, document, player);
   quo_run_page_init_review (self);

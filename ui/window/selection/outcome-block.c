@@ -6,9 +6,9 @@
 #include "base/each.h"
 #include "base/error.h"
 #include "canvas/clock-text.h"
-#include "document/job.h"
 #include "document/language.h"
 #include "document/selected-action.h"
+#include "document/wait.h"
 #include "run/index.h"
 #include "sim/results/misses.h"
 #include "trace/flights.h"
@@ -188,10 +188,13 @@ on_found (gpointer result, const GError *error, gpointer data)
   gboolean is_call = quo_trace_call (quo_run_index (self->run), self->event, &call);
   gboolean needs_reason
     = is_call || quo_trace_flight (quo_run_index (self->run), self->event, &flight);
+  gboolean is_cancelled = self->job != NULL && quo_job_is_cancelled (self->job);
 
   g_clear_pointer (&self->job, quo_job_stop);
   quo_set_css_class (self->reason, "muted", reason->text == NULL);
-  if (reason->text == NULL && needs_reason)
+  if (is_cancelled)
+    show_reason (self, NULL, QUO_NO_EVENT);
+  else if (reason->text == NULL && needs_reason)
     show_reason (self, _ ("The protocol recorded no decision about this."), QUO_NO_EVENT);
   else
     show_reason (self, reason->text, reason->step);
@@ -221,8 +224,10 @@ quo_outcome_block_forget (QuoOutcomeBlock *self)
 }
 
 static void
-ask_reason (QuoOutcomeBlock *self, QuoRun *run, guint32 event)
+ask_reason (QuoOutcomeBlock *self, QuoDocument *document, guint32 event)
 {
+  QuoRun *run = quo_document_run (document);
+
   if (run == self->run && event == self->event)
     return;
   quo_outcome_block_forget (self);
@@ -239,6 +244,7 @@ ask_reason (QuoOutcomeBlock *self, QuoRun *run, guint32 event)
       show_reason (self, _ ("Finding the reason…"), QUO_NO_EVENT);
       self->job = quo_job_start (find_reason, g_memdup2 (&request, sizeof request), request_free,
                                  (GDestroyNotify) quo_event_reason_free, on_found, self);
+      quo_document_await_job (document, self->job, _ ("Finding the reason…"));
     }
 }
 
@@ -263,7 +269,7 @@ quo_outcome_block_show (QuoOutcomeBlock *self, QuoDocument *document)
       show_reason (self, NULL, QUO_NO_EVENT);
       return;
     }
-  ask_reason (self, run, event);
+  ask_reason (self, document, event);
   if (is_missed)
     return;
   if (quo_trace_call (quo_run_index (run), event, &call))
