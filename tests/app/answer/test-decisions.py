@@ -9,7 +9,7 @@ from pathlib import Path
 from command import cli, contains, run_claims
 from tap import same
 
-CASES = Path(__file__).resolve().parents[2] / 'core' / 'algorithm'
+CASES = Path(__file__).resolve().parents[2] / 'core' / 'run' / 'algorithm'
 REFUSAL = 'E refuses its vote: both logs end in term 3, but A has 3 entries and E has 4.'
 PROGRAM = '''
 import json, sys

@@ -109,7 +109,7 @@ def a_violating_step_says_so_first() -> None:
 
 
 def released_rules_keep_their_ids() -> None:
-    released = Path(__file__).parents[2] / 'core' / 'algorithm' / 'released-rules.txt'
+    released = Path(__file__).parents[2] / 'core' / 'run' / 'algorithm' / 'released-rules.txt'
     for protocol, *ids in map(str.split, released.read_text().splitlines()):
         described = cli('describe', protocol, '--algorithm', '-fjson').json
         same(set(ids) - {line['id'] for each in described['listings'] for line in each['lines']},

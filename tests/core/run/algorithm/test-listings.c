@@ -351,7 +351,8 @@ check_transcript (QuoScenario *scenario, const char *path)
 static gboolean
 has_cases (const char *group)
 {
-  g_autofree char *folder = g_test_build_filename (G_TEST_DIST, "core", "algorithm", group, NULL);
+  g_autofree char *folder
+    = g_test_build_filename (G_TEST_DIST, "core", "run", "algorithm", group, NULL);
 
   return g_file_test (folder, G_FILE_TEST_IS_DIR);
 }
