@@ -217,7 +217,8 @@ quo_what_if_name_reasons (guint reasons)
     if ((reasons & QUO_STUCK_WORK (i)) != 0)
       return _ (titles[i]);
   g_assert ((reasons & QUO_STUCK_SERVICE) != 0);
-  return (reasons & QUO_STUCK_WRITES) != 0 ? _ ("Later writes fail") : _ ("Later reads fail");
+  return (reasons & QUO_STUCK_WRITES) != 0 ? _ ("No write would succeed")
+                                           : _ ("No read would succeed");
 }
 
 static char *
@@ -236,15 +237,23 @@ describe_extent (const QuoWhatIfMark *mark)
     from, to, mark->variants->len, mark->n_intervals);
 }
 
+static char *
+describe_harm (const char *condition, QuoWhatIfHarm harm)
+{
+  if (harm.outcome == QUO_WHAT_IF_WRONG)
+    /* Translators: as in “If A paused at 80 ms for 1 s, the run would go wrong: Lost write”. */
+    return g_strdup_printf (_ ("%s, the run would go wrong: %s"), condition, harm.title);
+  /* Without a finding, the run itself may pass, and only its test of recovery fails. */
+  if (harm.finding == NULL)
+    return g_strdup_printf (_ ("%s, the system would not recover after the run: %s"), condition,
+                            harm.title);
+  return g_strdup_printf (_ ("%s, the run would get stuck: %s"), condition, harm.title);
+}
+
 static void
 word_mark (QuoWhatIfMark *mark)
 {
-  mark->sentence = g_strdup_printf (
-    mark->harm.outcome == QUO_WHAT_IF_WRONG
-      /* Translators: as in “If A paused at 80 ms for 1 s, the run would go wrong: Lost write”. */
-      ? _ ("%s, the run would go wrong: %s")
-      : _ ("%s, the run would get stuck: %s"),
-    mark->lead->condition, mark->harm.title);
+  mark->sentence = describe_harm (mark->lead->condition, mark->harm);
   if (!quo_what_if_is_about_message (mark->lead->fault))
     mark->extent = describe_extent (mark);
   if (quo_what_if_is_further (mark->lead->fault))

@@ -29,6 +29,22 @@ def two_phase_commit_blocks_in_its_uncertainty_period(begin: Beginning) -> None:
     same(stretches(result), [('crash', 'C', max(prepared), min(decided), 'in-doubt')])
 
 
+def a_run_that_would_pass_is_not_called_stuck(begin: Beginning) -> None:
+    """The run's own crash of C hides what every crash of C does, so a late one gets a row."""
+    scenario = begin({
+        'quorate': 1, 'protocol': 'two-phase-commit', 'nodes': ['C', 'P1', 'P2'], 'until': '6s',
+        'clients': [{'id': 'ann', 'at': 'C'}],
+        'script': [{'at': '20ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': 1},
+                   {'at': '1s', 'do': 'crash', 'node': 'C'},
+                   {'at': '2s', 'do': 'restart', 'node': 'C'}]})
+    mark = rows(examine(scenario)['what-if'])[-1][0]
+    contains(prose('run', save(scenario), '--what-if'),
+             'the system would not recover after the run: No write would succeed')
+    scenario['script'].append(mark['action'])
+    same(run(scenario)['exit-status'], 0)
+    contains(prose('run', save(scenario)), f'Recovery {mark["title"]} while C is down')
+
+
 def an_asynchronous_primary_loses_its_unreplicated_write(begin: Beginning) -> None:
     scenario = begin(starter('primary-backup', fail_over='timeout', fail_over_loss='accepted'))
     report = examine(scenario)
@@ -139,6 +155,7 @@ def redis_loses_a_write_and_etcd_does_not(begin: Beginning) -> None:
 
 CLAIMS = [
     two_phase_commit_blocks_in_its_uncertainty_period,
+    a_run_that_would_pass_is_not_called_stuck,
     an_asynchronous_primary_loses_its_unreplicated_write,
     a_crash_mark_hides_no_isolation, a_pause_harms_only_the_lock_without_fencing,
     a_stale_cache_loses_no_write, a_harmful_run_is_marked_only_for_other_harm,

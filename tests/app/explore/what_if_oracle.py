@@ -68,6 +68,9 @@ def gives_finding(report: Json, mark: Json) -> bool:
 def check_lead(scenario: Json, mark: Json, is_harmful: bool) -> None:
     report = with_fault(scenario, mark['action'], mark['until'])
     check_headline(report['answer']['text'], mark['headline'])
+    # Only such a mark says that the run would get stuck.
+    if mark['outcome'] == 'stuck' and 'finding' in mark:
+        assert report['answer']['result'] != 'passed', (mark, report['answer']['text'])
     # A run that is wrong by itself stays so when it also gets stuck.
     is_stuck_too = (is_harmful and report['answer']['recovery']['state'] == mark['outcome']
                     and gives_finding(report, {**mark, 'outcome': 'wrong'}))
