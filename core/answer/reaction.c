@@ -9,9 +9,11 @@
 #include "trace/annotations.h"
 #include "trace/fault-spans.h"
 #include "trace/flights.h"
+#include "trace/moment.h"
+#include "trace/notes.h"
 #include "trace/text/describe.h"
 
-/* Reading decisions repeats the simulation, so a longer run has only its notes. */
+/* Reading decisions is costly, so a search through more events has only their notes. */
 #define BRIEF_EVENTS_MAX 20000
 
 /* A circuit breaker is a client's reaction, and no fault. */
@@ -22,7 +24,7 @@ typedef struct
   QuoRun *run;
   QuoTrace *trace;
   QuoTraceIndex *index;
-  QuoBriefReader *briefs; /* NULL in a long run */
+  QuoBriefReader *briefs; /* NULL in a long search */
   gboolean has_faults;
 } ReactionSearch;
 
@@ -64,6 +66,15 @@ measure_without_stop (const char *sentence)
   return g_str_equal (ended, sentence) ? strlen (bare) : length;
 }
 
+/* Whether the note @event is an abort that a message has caused. Without its reason, it would seem
+ * to be the node's own choice. */
+static gboolean
+is_induced_abort (const ReactionSearch *self, guint32 event)
+{
+  return quo_trace_note (self->trace, event, NULL) == QUO_MEANS_ABORTED
+         && quo_event_trigger (self->trace, event) != QUO_NO_EVENT;
+}
+
 /* Returns the sentence of the exception at @event, or NULL if there is none. It stands alone if it
  * says which node does what. */
 static char *
@@ -71,9 +82,11 @@ describe_exception (const ReactionSearch *self, guint32 event, gboolean *ret_sta
 {
   QuoBrief brief;
 
-  *ret_stands_alone = TRUE;
   if (quo_trace_kind (self->trace, event) == QUO_EVENT_NOTE)
-    return describe_warning (self, event);
+    {
+      *ret_stands_alone = !is_induced_abort (self, event);
+      return describe_warning (self, event);
+    }
   if (self->briefs == NULL || quo_sim_continues_step (quo_run_sim (self->run), event)
       || !quo_brief_of_step (self->briefs, event, NULL, &brief)
       || !is_exceptional (self, brief.spec->kind))
@@ -122,15 +135,16 @@ QuoReaction
 quo_run_find_reaction (QuoRun *run)
 {
   guint32 n_events = quo_run_n_events (run), first_fault = quo_run_first_fault (run);
+  guint32 first = first_fault != QUO_NO_EVENT ? first_fault : 0;
   g_autoptr (QuoBriefReader) briefs
-    = n_events <= BRIEF_EVENTS_MAX ? quo_brief_reader_new (run) : NULL;
+    = n_events - first <= BRIEF_EVENTS_MAX ? quo_brief_reader_new (run) : NULL;
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   ReactionSearch search
     = { run, quo_run_trace (run), quo_run_index (run), briefs, first_fault != QUO_NO_EVENT };
   QuoReaction found = { QUO_NO_EVENT };
   gboolean is_awaited = TRUE;
 
-  for (guint32 i = search.has_faults ? first_fault : 0; i < n_events; i++)
+  for (guint32 i = first; i < n_events; i++)
     {
       if (is_intervention (&search, i))
         is_awaited = TRUE;

@@ -250,6 +250,37 @@ is_replica (const Search *self)
   return FALSE;
 }
 
+/* Whether the delivery @event puts the write into the node's log. */
+static gboolean
+is_logged (const Search *self,
+           guint32       event)
+{
+  const QuoFieldSpec *fields = quo_trace_declaration (self->trace)->fields;
+  QuoChangeReader reader;
+  QuoChange change;
+
+  quo_trace_changes (self->trace, event, &reader);
+  while (quo_change_reader_next (&reader, &change))
+    if (change.kind == QUO_CHANGE_ROW && fields[change.field].use == QUO_USE_LOG
+        && names_write (self, fields[change.field].columns, change.columns, QUO_MAX_COLUMNS))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether the message @send would give the write to its receiver. A client's request does so only if
+ * the receiver takes it, which a lost or redirected attempt does not show. */
+static gboolean
+passes_write_on (const Search *self,
+                 guint32       send)
+{
+  guint32 end = quo_trace_peer (self->trace, send);
+  gboolean is_request = quo_trace_node (self->trace, send) >= quo_trace_n_nodes (self->trace);
+
+  return carries_write (self, send)
+         && (!is_request || stores_key (self, end) || is_logged (self, end));
+}
+
 /* Considers the messages to the node that carry the write or, for a program, that causally
  * follow the write.
  * Returns: the first delivery if it precedes the answer, else the loss of a message that was
@@ -284,7 +315,7 @@ find_message (const Search *self)
         continue;
       peer = quo_trace_peer (self->trace, i);
       if (peer == QUO_NO_EVENT || quo_trace_node (self->trace, peer) != self->node
-          || !(is_opaque ? follows[i - self->call] : carries_write (self, i)))
+          || !(is_opaque ? follows[i - self->call] : passes_write_on (self, i)))
         continue;
       if (quo_trace_kind (self->trace, peer) != QUO_EVENT_LOSE)
         delivered = MIN (delivered, peer);
@@ -319,24 +350,6 @@ is_applied_later (const Search *self)
   rest.answer = quo_trace_length (self->trace) - 1;
 
   return find_loss_of_value (&rest, &has_value) != QUO_NO_EVENT || has_value;
-}
-
-/* Whether the delivery @event puts the write into the node's log. */
-static gboolean
-is_logged (const Search *self,
-           guint32       event)
-{
-  const QuoFieldSpec *fields = quo_trace_declaration (self->trace)->fields;
-  QuoChangeReader reader;
-  QuoChange change;
-
-  quo_trace_changes (self->trace, event, &reader);
-  while (quo_change_reader_next (&reader, &change))
-    if (change.kind == QUO_CHANGE_ROW && fields[change.field].use == QUO_USE_LOG
-        && names_write (self, fields[change.field].columns, change.columns, QUO_MAX_COLUMNS))
-      return TRUE;
-
-  return FALSE;
 }
 
 /* Returns @delivery, unless an earlier one made the node store the value, as in a read repair. */

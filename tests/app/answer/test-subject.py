@@ -88,6 +88,47 @@ def a_partition_is_named_before_the_conflict():
     contains(text, 'B stores the addition of “tea”, which overrides its concurrent removal')
 
 
+def abort_after_crash(n_before, n_after):
+    """The coordinator crashes after all have voted on one write, and the other writes commit."""
+    def writes(start, n):
+        return [{'at': f'{start + 100 * i}ms', 'do': 'write', 'client': 'ann', 'key': 'x',
+                 'value': start + i} for i in range(n)]
+
+    crash = 100 * n_before + 40
+    report = run({
+        'quorate': 1, 'protocol': 'two-phase-commit', 'nodes': ['C', *(f'P{i}' for i in range(39))],
+        'clients': [{'id': 'ann', 'at': 'C'}],
+        'network': {'latency': '20ms', 'client-latency': '5ms'},
+        'script': [*writes(0, n_before + 1), *writes(crash + 3000, n_after),
+                   {'at': f'{crash}ms', 'do': 'crash', 'node': 'C', 'lasts': '1s'}]})
+    assert sum(report['counts'].values()) > 20_000
+    return plain(report['answer']['text'])
+
+
+def a_long_run_blames_no_participant_for_an_abort():
+    contains(abort_after_crash(80, 0), 'C has no record of T81, so it presumes “abort”')
+    text = abort_after_crash(0, 80)
+    assert '1 aborted' in text and ' aborts ' not in text, text
+
+
+def a_stale_read_is_not_blamed_on_a_failed_attempt_of_the_writer():
+    """The writer tries N1 and N2, which it cannot reach, before it finds the new leader."""
+    report = run({
+        'quorate': 1, 'protocol': 'raft', 'nodes': ['N1', 'N2', 'N3', 'N4', 'N5'], 'until': '5s',
+        'options': {'reads': 'local'}, 'expect': [{'model': 'linearizable'}],
+        'clients': [{'id': 'ann', 'at': 'N4'}, {'id': 'bob', 'at': 'N2'}],
+        'script': [{'at': '20ms', 'do': 'fire', 'node': 'N1', 'timer': 'election'},
+                   {'at': '300ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': 1},
+                   {'at': '1s', 'do': 'partition', 'groups': [['N1', 'N2'], ['N3', 'N4', 'N5']]},
+                   {'at': '1.1s', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': 2},
+                   {'at': '4s', 'do': 'read', 'client': 'bob', 'key': 'x'}]}, '--events=all')
+    losses = [each for each in report['events'] if each['kind'] == 'lose' and each['at'] == 'N2']
+    assert any('write x = 2 from ann' in event['text'] for event in losses)
+    said = re.search(rf'was lost at {TIME}', json.dumps(report['answer'], ensure_ascii=False))
+    blamed = min(losses, key=lambda event: abs(event['time'] - float(said[1]) * UNITS[said[2]]))
+    contains(blamed['text'], 'AppendEntries')
+
+
 def the_side_with_fewer_voters_is_cut_off():
     contains(plain(run(load('subject/spare-side'))['answer']['text']), 'cut off A, D and E for')
 
@@ -191,6 +232,8 @@ def named_faults_and_waits_agree_with_the_events():
 sys.exit(run_claims('/app/subject', [
     *((case_has_its_headline, name) for name in HEADLINES),
     *((the_report_and_the_caption_have_the_headline, name) for name in ('tail', 'split-decision')),
+    a_long_run_blames_no_participant_for_an_abort,
+    a_stale_read_is_not_blamed_on_a_failed_attempt_of_the_writer,
     the_side_with_fewer_voters_is_cut_off,
     an_update_that_only_a_crashed_node_has_is_not_overwritten,
     a_partition_is_named_before_the_conflict, harm_to_decisions_precedes_the_earlier_invariant,
