@@ -79,7 +79,7 @@ typedef struct _QuoDecisionLog QuoDecisionLog;
 #define quo_operand_take(actor, text) quo_decision_log_take_text (QUO_LOG_OF (actor), text)
 #define quo_operand_text(actor, ...)  quo_operand_take (actor, g_strdup_printf (__VA_ARGS__))
 #define quo_operand_vector(node, clock) \
-  quo_operand_take (node, quo_decision_vector_text (clock, quo_node_n_nodes (node)))
+  quo_operand_take (node, quo_decision_vector_text (node, clock))
 
 void quo_decision_log_begin (QuoDecisionLog *self, const QuoAlgorithm *algorithm, guint listing);
 void quo_decision_log_add (QuoDecisionLog *self,
@@ -94,6 +94,6 @@ void quo_decision_log_add_bug (QuoDecisionLog *self,
                                const gint64 *operands,
                                gsize n_operands);
 gint64 quo_decision_log_take_text (QuoDecisionLog *self, char *text);
-char *quo_decision_vector_text (const QuoVectorClock *clock, guint n_nodes);
+char *quo_decision_vector_text (const QuoNode *node, const QuoVectorClock *clock);
 
 G_END_DECLS

@@ -514,9 +514,11 @@ limit_between_actions (QuoNarrator *self, guint first)
       gint64 group = 2 * n_earlier + (moment->priority == QUO_MOMENT_ROUTINE);
 
       quo_map_set (&counts, group, quo_map_get (&counts, group) + 1);
+      if (quo_map_get (&counts, group) <= MOMENTS_MAX)
+        continue;
+      g_array_append_val (self->dropped, moment->event);
       /* A draft begins with its moment. */
-      if (quo_map_get (&counts, group) > MOMENTS_MAX)
-        g_ptr_array_remove (self->drafts, moment);
+      g_ptr_array_remove (self->drafts, moment);
     }
 }
 

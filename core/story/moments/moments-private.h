@@ -37,6 +37,7 @@ typedef struct
   QuoBriefReader *briefs; /* NULL if decisions are not read */
   GPtrArray *drafts;      /* of QuoMomentDraft */
   GArray *untold;         /* see QuoNarrative */
+  GArray *dropped;        /* of guint32: the events of the consequences that exceed their limit */
 } QuoNarrator;
 
 /* drafts.c */

@@ -260,6 +260,7 @@ begin_narrating (QuoRun *run)
   if (quo_run_scenario (run) != NULL && quo_run_n_events (run) <= REASON_EVENTS_MAX)
     self.briefs = quo_brief_reader_new (run);
   self.untold = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+  self.dropped = g_array_new (FALSE, FALSE, sizeof (guint32));
   return self;
 }
 
@@ -278,6 +279,19 @@ repeats_reason (const QuoNarrator *self, const QuoMomentDraft *draft)
   return FALSE;
 }
 
+static gboolean
+ends_early (const QuoNarrator *self)
+{
+  guint32 last = 0;
+  guint n_later = 0;
+
+  quo_each_pointer (const QuoMomentDraft, draft, self->drafts)
+    last = MAX (last, draft->moment.event);
+  quo_each (const guint32, event, self->dropped)
+    n_later += *event > last;
+  return n_later > self->drafts->len;
+}
+
 static QuoNarrative *
 finish_narrating (QuoNarrator *self)
 {
@@ -285,6 +299,7 @@ finish_narrating (QuoNarrator *self)
 
   narrative->moments = g_ptr_array_new_with_free_func (moment_free);
   narrative->untold = self->untold;
+  narrative->ends_early = ends_early (self);
   quo_each_pointer (QuoMomentDraft, draft, self->drafts)
     if (repeats_reason (self, draft))
       g_clear_pointer (&draft->reason, g_free);
@@ -292,6 +307,7 @@ finish_narrating (QuoNarrator *self)
     g_ptr_array_add (narrative->moments, quo_moment_draft_finish (draft));
   g_ptr_array_sort (narrative->moments, compare_events);
   g_ptr_array_unref (self->drafts);
+  g_array_unref (self->dropped);
   g_clear_pointer (&self->briefs, quo_brief_reader_free);
   return narrative;
 }

@@ -43,8 +43,9 @@ typedef struct
 /* Read-only. It outlives its run, and any thread may use it. */
 typedef struct
 {
-  GPtrArray *moments; /* of QuoRunMoment, in the order of their events */
-  GArray *untold;     /* of QuoTime: the requests of a long script that have no moment */
+  GPtrArray *moments;  /* of QuoRunMoment, in the order of their events */
+  GArray *untold;      /* of QuoTime: the requests of a long script that have no moment */
+  gboolean ends_early; /* most of what deserves a moment follows the last one, and is not told */
 } QuoNarrative;
 
 QuoNarrative *quo_run_narrate (QuoRun *run, const volatile gint *is_cancelled);

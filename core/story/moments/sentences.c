@@ -5,6 +5,7 @@
 #include "base/gettext.h"
 #include "contract/display-names.h"
 #include "trace/annotations.h"
+#include "trace/notes.h"
 #include "trace/text/contents.h"
 #include "trace/text/describe.h"
 #include "trace/text/result-words.h"
@@ -154,6 +155,9 @@ event_sentence (QuoTrace *trace, guint32 index)
   if (event.kind == QUO_EVENT_COMMAND)
     /* Translators: a node, and a command of the script such as “acquire the lock”. */
     return g_strdup_printf (_ ("%s is asked to %s."), who, label);
+  if (quo_trace_note (trace, index, NULL) == QUO_MEANS_LOCAL_EVENT)
+    /* Translators: the name of an event, such as “a1”, and a node. */
+    return g_strdup_printf (_ ("The local event “%s” occurs at %s."), label, who);
   if (event.kind == QUO_EVENT_NOTE && is_predicate (trace, &event))
     /* Translators: a node and what it does, as in “S1 suspects S2.” */
     return g_strdup_printf (C_ ("caption", "%s %s."), who, label);

@@ -232,6 +232,35 @@ def clocks_tell_names_and_concurrency():
     assert_in_order(texts('vector-clocks-siblings'), 'are concurrent', 'holds 2 values')
 
 
+def write_clocks(n_nodes, until):
+    Path('clocks.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'vector-clocks', 'until': until,
+        'nodes': [f'N{i + 1}' for i in range(n_nodes)],
+        'options': {'send-rate': 4, 'local-rate': 2}}), encoding='utf-8')
+    return 'clocks.json'
+
+
+def long_vectors_show_what_changes():
+    told = ' '.join(texts(write_clocks(40, '300ms')))
+    receipts = re.findall(r'(N\d+) advances from \[\1:(\d+)\S* to \[\1:(\d+),N', told)
+    assert len(receipts) == told.count('advances') > 0, told
+    assert all(int(after) == int(before) + 1 for _, before, after in receipts), told
+
+
+def local_event_has_a_whole_sentence():
+    tap.same(texts(write_clocks(3, '3s'))[0], 'The local event “N2.1” occurs at N2.')
+
+
+def slides_say_that_they_end_early():
+    def warnings(source):
+        return ' '.join(cli('export', source, '--steps', '-o', 'steps.svg').err.split())
+
+    source = write_clocks(3, '3s')
+    end = report(source)['moments'][-1]['time'] / 10**6
+    assert f'cover only the first {end:.4g} ms of the run, which lasts 3 s' in warnings(source)
+    assert 'cover only' not in warnings(case('named-events'))
+
+
 def overlap_explains_only_its_own_results():
     # Both reads are concurrent with the write, and the second misses it.
     assert 'R + W' not in ' '.join(texts(case('new-then-old'))) + slides(case('new-then-old'))
@@ -338,6 +367,9 @@ sys.exit(run_claims('/app/moments', [
     three_phases_and_takeover_are_told,
     recovered_node_says_how_it_learns_the_decision,
     clocks_tell_names_and_concurrency,
+    long_vectors_show_what_changes,
+    local_event_has_a_whole_sentence,
+    slides_say_that_they_end_early,
     overlap_explains_only_its_own_results,
     reason_is_about_its_own_result,
     conclusion_does_not_repeat_the_harm,

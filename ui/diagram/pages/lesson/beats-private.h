@@ -45,6 +45,7 @@ struct _QuoLessonBeats
   QuoLessonStep derived;   /* what every derived step shows */
   QuoLessonBeat *decisive; /* of derived steps */
   guint n_told, n_moments; /* the moments that derived steps tell, and all that there are */
+  QuoTime early_end;       /* of those moments, if most of the range is left untold; or 0 */
   gboolean is_cut;         /* the time range of an export omits the end */
   gboolean is_edited;      /* captions and hiding may have changed the derived steps */
 };

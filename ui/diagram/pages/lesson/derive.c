@@ -164,6 +164,8 @@ add_moments (QuoLessonBeats *self, QuoTime from, QuoTime to, gboolean is_bare)
   self->is_edited
     = !is_bare
       && (quo_scenario_n_story (scenario) > 0 || quo_scenario_hidden_steps (scenario) != NULL);
+  if (narrative->ends_early && told->len > 0 && !self->is_edited && to >= quo_run_end (self->run))
+    self->early_end = g_array_index (told, QuoMomentStep, told->len - 1).time;
   quo_each (const QuoRunStep, step, steps)
     {
       if (!quo_run_step_is_shown (step))
@@ -386,12 +388,22 @@ quo_lesson_beats_new_for_export (QuoRun *run,
   return NULL;
 }
 
-/* Returns a sentence that says how many moments the steps omit, or NULL if they omit none. */
+static char *
+describe_early_end (QuoLessonBeats *self)
+{
+  g_autofree char *told = quo_time_format_short (self->early_end, 4);
+  g_autofree char *end = quo_time_format_short (quo_run_end (self->run), 4);
+
+  return g_strdup_printf (_ ("The steps cover only the first %s of the run, which lasts %s."), told,
+                          end);
+}
+
+/* Returns a sentence that says what the steps omit, or NULL if they omit nothing. */
 char *
 quo_lesson_beats_describe_omission (QuoLessonBeats *self)
 {
   if (self->n_told >= self->n_moments)
-    return NULL;
+    return self->early_end > 0 ? describe_early_end (self) : NULL;
   return g_strdup_printf (ngettext ("%u of %u step. Choose a time range for the others.",
                                     "%u of %u steps. Choose a time range for the others.",
                                     self->n_moments),
