@@ -87,10 +87,14 @@ class Keys:
             if heading:
                 link = f'{page}#{slug(heading)}'
             elif re.fullmatch(r'json (scenario|file=\S+\.quorate\.json)', info):
-                try:
-                    self.note(self.parts['scenario'], json.loads(example), link)
-                except ValueError as error:
-                    raise SystemExit(f'{link}: {error}') from None
+                self.read_scenario(link, example)
+
+    def read_scenario(self, link: str, text: str) -> None:
+        """Records the keys that one example uses."""
+        try:
+            self.note(self.parts['scenario'], json.loads(text), link)
+        except ValueError as error:
+            raise SystemExit(f'{link}: {error}') from None
 
     def sections(self, part):
         return [form for form in alternatives(self.parts[part]) if any(keys_of(form))]
@@ -105,6 +109,10 @@ class Keys:
         if (part := inner.get('$ref', '').split('/')[-1]) and self.sections(part):
             notes.append(f'See [{part}](#{part})')
         link = self.examples.get(identity(name, key))
+        if link and link.endswith('.json'):
+            # The built manual links only to pages, so the row names the file.
+            notes.append(f'Example: [{Path(link).name}]({link})')
+            link = None
         label = (f'[{code(path)}]({link})' if link else code(path)) + ' (required)' * is_required
         text = '. '.join(note.rstrip('.') for note in notes if note)
         return f'- {label}: {text}' if text else f'- {label}'
@@ -146,4 +154,7 @@ def key_tables(schema: Path, manual: Path, folder: Path) -> list[str]:
                        key=lambda path: ('scenario' not in path.stem, path.stem)):
         keys.read_page(Path(os.path.relpath(page, folder)).as_posix(),
                        page.read_text(encoding='utf-8'))
+    for file in sorted(manual.glob('examples/*.quorate.json')):
+        keys.read_scenario(Path(os.path.relpath(file, folder)).as_posix(),
+                           file.read_text(encoding='utf-8'))
     return list(keys.tables())

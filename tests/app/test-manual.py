@@ -22,6 +22,7 @@ PROGRAM, TUTORIAL_PROGRAM = map(Path, sys.argv[1:])
 DATA = Path(os.environ['QUORATE_DATA_DIR'])
 BUILT = Path(os.environ['QUORATE_HELP_DIR'])
 PAGES = sorted(path.stem.replace('README', 'index') for path in DATA.glob('help/**/*.md'))
+EXAMPLES = sorted(path.name for path in DATA.glob('help/examples/*.quorate.json'))
 PROTOCOL_GUIDE = 'core/protocol/README.md'
 CONTRIBUTORS_GUIDES = ['ARCHITECTURE.md', *sorted(
     path.relative_to(DATA.parent).as_posix() for top in ('app', 'build-aux', 'core', 'po', 'ui')
@@ -46,12 +47,11 @@ def blocks(page, kind):
     return [html.unescape(block) for block in found]
 
 
-def in_checkout(script, scenario='', program=PROGRAM):
+def in_checkout(script, program=PROGRAM):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, 'data').symlink_to(DATA)
         Path(folder, 'bin').mkdir()
         Path(folder, 'bin/quorate-cli').symlink_to(program)
-        Path(folder, 'example.quorate.json').write_text(scenario, encoding='utf-8')
         return tap.call('sh', '-exc', script, cwd=folder,
                         env={**os.environ, 'PATH': f'{folder}/bin:{os.environ["PATH"]}'})
 
@@ -68,15 +68,23 @@ def script_of(page, kinds):
     return script
 
 
-def scenario_runs_as_expected(page, number):
-    scenario = blocks(page, 'scenario')[number - 1]
+def run_scenario_file(path):
+    scenario = json.loads(path.read_bytes())
     # An exercise begins unsolved.
-    status = 3 if 'task' in json.loads(scenario) else 0
-    in_checkout('status=0; quorate-cli run --events none example.quorate.json || status=$?\n'
-                f'test $status = {status}', scenario)
-    if 'controls' in json.loads(scenario).get('lesson', {}):
-        in_checkout(script_of(page, 'file') + 'quorate-cli run --controls example.quorate.json',
-                    scenario)
+    tap.call(PROGRAM, 'run', '--events', 'none', path, status=3 if 'task' in scenario else 0)
+    if 'controls' in scenario.get('lesson', {}):
+        tap.call(PROGRAM, 'run', '--controls', path)
+
+
+def scenario_runs_as_expected(page, number):
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder, 'example.quorate.json')
+        path.write_text(blocks(page, 'scenario')[number - 1], encoding='utf-8')
+        run_scenario_file(path)
+
+
+def example_runs_as_expected(name):
+    run_scenario_file(DATA / 'help/examples' / name)
 
 
 def commands_succeed(page):
@@ -135,10 +143,11 @@ def pages_are_readable_without_cmark():
 
 def every_key_has_an_example():
     text = read('scenario-keys')
-    assert text.count('<li><a href=') > 300
+    assert text.count('<li><a href=') + text.count('Example: ') > 300
     lacking = [f'{part}.{key}'
                for part, keys in re.findall(r'<h2 id="(.*?)"(.*?)(?=<h2)', text, re.DOTALL)
-               for key in re.findall(r'<li><code>(.*?)</code>', keys)]
+               for key, rest in re.findall(r'<li><code>(.*?)</code>(.*)', keys)
+               if rest.removesuffix('</li>').rpartition('Example: ')[2] not in EXAMPLES]
     tap.same([key for key in lacking if not key.startswith(KEYS_THAT_QUORATE_WRITES)], [])
 
 
@@ -218,6 +227,7 @@ tap.run('/app/manual', [
     *((scenario_runs_as_expected, page, number + 1)
       for page in PAGES + CONTRIBUTORS_GUIDES
       for number in range(len(blocks(page, 'scenario')))),
+    *((example_runs_as_expected, name) for name in EXAMPLES),
     *((commands_succeed, page) for page in PAGES + CONTRIBUTORS_GUIDES
       # test-tutorial.py follows the tutorial.
       if blocks(page, r'(?:commands|exit=\d)') and page != 'gossip-glomers'
