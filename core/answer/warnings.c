@@ -96,6 +96,7 @@ add_overload (GPtrArray *warnings, QuoRun *run, guint client)
        "delay"),
     name, n_digits, rate, n_digits, throughput, n_queued);
 
+  /* Warning "overload": A client's offered load exceeds its throughput. */
   quo_warnings_add (warnings, scenario, "overload", workload != NULL ? workload : root, message);
 }
 
@@ -106,6 +107,8 @@ add_unused_route (GPtrArray *warnings, QuoRun *run, guint client)
   const QuoJson *clients = quo_json_get (quo_scenario_json (scenario), "clients");
   const char *reason = quo_run_explain_unused_route (run, client);
 
+  /* Warning "redirected": The nodes in a client's `read-from` redirected all of its reads, and the
+   * scenario does not set the option `reads`. */
   if (reason != NULL)
     quo_warnings_add (warnings, scenario, "redirected",
                       quo_json_get (quo_json_nth (clients, client), "read-from"), reason);
@@ -138,6 +141,10 @@ add_abandoned_work (GPtrArray *warnings, QuoRun *run, const GArray *misses)
 
       has_expired |= declaration->roles[before.role].meaning == QUO_MEANS_LOCK_HELD;
     }
+  /* Warning "abandoned": A worker stopped before its write because its lease expired. A scripted
+   * `acquire` that ends this way always causes the warning. If the workers request the lock by
+   * themselves, it appears only if no worker ever wrote, and the scenario does not set
+   * `on-expiry`. */
   if (has_expired && quo_trace_next_note (trace, QUO_MEANS_WRITTEN, 0, NULL) == QUO_NO_EVENT)
     quo_warnings_add (warnings, scenario, quo_miss_reason_id (QUO_MISS_ABANDONED), options,
                       quo_miss_reason_text (QUO_MISS_ABANDONED));
@@ -167,6 +174,7 @@ add_short_wait (GPtrArray *warnings, QuoRun *run)
     _ ("the final reads are due at %s, but the replicas converged only at %s; set a longer “wait”"),
     began, converged);
 
+  /* Warning "short-wait": The default `ending.wait` was too short for the replicas to converge. */
   quo_warnings_add (warnings, scenario, "short-wait", ending, message);
 }
 
@@ -178,6 +186,7 @@ add_caps (GPtrArray *warnings, QuoRun *run)
   const QuoJson *protocol = quo_json_get (root, "protocol");
   g_autofree char *message = quo_sim_describe_caps (quo_run_sim (run));
 
+  /* Warning "protocol-limit": A node reached a built-in limit, or an invariant is undecided. */
   if (message != NULL)
     quo_warnings_add (warnings, scenario, "protocol-limit", protocol != NULL ? protocol : root,
                       message);
@@ -245,6 +254,7 @@ add_unmatched_filters (GPtrArray *warnings, QuoRun *run, guint step)
       g_autofree char *message = g_strdup_printf (_ ("the filter “%s” matches nothing up to %s"),
                                                   quo_json_text (quo_json_nth (focus, i)), time);
 
+      /* Warning "unmatched-focus": A step's `focus` matches nothing up to its time. */
       quo_warnings_add (warnings, scenario, "unmatched-focus", quo_json_nth (focus, i), message);
     }
 }
@@ -270,6 +280,7 @@ add_unmatched_rule (GPtrArray *warnings, QuoRun *run, const QuoJson *owner, QuoT
     = g_strdup_printf (_ ("the rule “%s” matches no decision up to %s"),
                        query.rule.algorithm->rules[query.rule.index].id, time);
 
+  /* Warning "unmatched-rule": A step's `rule` matches no decision up to its time. */
   quo_warnings_add (warnings, run->scenario, "unmatched-rule", value, message);
 }
 
@@ -288,6 +299,9 @@ add_anchor (GPtrArray *warnings,
   const QuoJson *cause = quo_json_get (moment, "cause");
   guint nth = (guint) quo_reader_int (moment, "nth", 1);
 
+  /* Warning "unmatched-anchor": An anchor matches no event of the run. */
+  /* Warning "anchor-order": The times of a step are out of order, or its anchor is earlier than the
+   * previous step. */
   if (cause != NULL && time == QUO_TIME_NEVER)
     quo_warnings_add (warnings, run->scenario, "unmatched-anchor", cause,
                       _ ("the anchor matches nothing with this cause"));
@@ -322,6 +336,8 @@ add_step (GPtrArray *warnings, QuoRun *run, guint step)
         = g_strjoin (": ", _ ("the run of this step does not meet the expectation"),
                      *outcome->finding != '\0' ? outcome->finding : NULL, NULL);
 
+      /* Warning "unmet-step": The run of a lesson's step cannot be made, or does not meet the
+       * step's `expect`. */
       if (!outcome->is_met)
         quo_warnings_add (warnings, run->scenario, "unmet-step", quo_json_nth (expect, i), message);
     }

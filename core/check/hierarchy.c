@@ -309,9 +309,12 @@ record_basis (const Checker *self, QuoVerdict *verdict)
   verdict->within = time_bound (self, verdict->model);
   if (verdict->model == QUO_MODEL_BOUNDED_VERSIONS)
     verdict->n_versions = self->options->n_versions;
+  /* Assumption "writes-only": No operation observed the state, so no violation was possible. */
   if (self->n_succeeded > 0 && !self->has_observation)
     quo_assumptions_add (&verdict->assumptions, "writes-only",
                          _ ("No read returned a result, and writes alone cannot violate a model."));
+  /* Assumption "repeatable-read": Repeatable read means Adya's PL-2.99. PostgreSQL's `REPEATABLE
+   * READ` is a different level, which allows write skew. */
   if (verdict->model == QUO_MODEL_REPEATABLE_READ && g_strcmp0 (verdict->anomaly, "G2-item") == 0)
     quo_assumptions_add (&verdict->assumptions, "repeatable-read",
                          _ ("Repeatable read is Adya's PL-2.99. PostgreSQL's REPEATABLE READ is "

@@ -116,6 +116,8 @@ note_need_for_zero (QuoHistory *history,
       g_autofree char *text = quo_describe_initial_zero (QUO_MODEL_BIT (model));
 
       quo_assumptions_add (&verdicts[model]->assumptions, "initial", initial);
+      /* Assumption "initial-zero": An exercise does not state some initial values. The model holds
+       * if those variables start at 0 or `false`, and is violated if they start empty. */
       quo_assumptions_add (&verdicts[model]->assumptions, QUO_INITIAL_ZERO_ID, text);
     }
 }

@@ -67,6 +67,9 @@ quo_warn_of_convention (QuoHistory *history,
     text = g_strdup_printf (_ ("With “--nil-reads unknown”, “%s” holds. The violation depends on "
                                "the assumption that the key was empty when %s read nil (%s)."),
                             model, process, origin);
+  /* Assumption "sensitive": The verdict depends on an assumption about the history, such as its
+   * initial value. Quorate has checked it again with the option that the text names, and got
+   * another verdict. */
   quo_assumptions_add (&verdict->assumptions, QUO_SENSITIVE_ID, text)->flag
     = assumed == QUO_ASSUMED_FAILED_CAS ? "--failed-cas" : "--nil-reads";
 }

@@ -397,6 +397,9 @@ warn_of_other_violation (const Guesser *self, QuoVerdict *verdict, QuoCheckOptio
                           "another violation remains. %s."),
                        argument, other->sentence);
 
+  /* Assumption "other-violation": The read in the counterexample would be correct if its result
+   * were the initial value. With that `--initial`, however, another operation still violates the
+   * model. */
   quo_assumptions_add (&verdict->assumptions, QUO_OTHER_VIOLATION_ID, warning);
 }
 

@@ -250,9 +250,13 @@ identify_remark (const QuoEvidence *self,
 {
   if (remark == self->doubt_remark)
     return quo_doubt_ids[self->variants.doubt];
+  /* Assumption "empty-results": A read in an imported trace has no `result`, and is taken as
+   * empty. */
   if (remark == self->empty_reads.remark)
     return QUO_ASSUME_EMPTY_RESULTS;
 
+  /* Assumption "import": An imported trace has a caveat, such as an estimated clock offset or a
+   * skipped span. */
   return remark == self->unknown_results.remark ? QUO_ASSUME_MISSING_RESULTS : "import";
 }
 
@@ -283,6 +287,7 @@ quo_evidence_set_initial (const QuoEvidence *self,
     quo_history_assume (history, quo_doubt_ids[QUO_DOUBT_SKEW],
                         _("The clocks of the hosts are skewed, so the real-time order of "
                           "operations is uncertain."));
+  /* Assumption "no-timestamps": An imported trace records only the order of events. */
   if (self->info.step > 0)
     quo_history_assume (history, QUO_ASSUME_NO_TIMESTAMPS,
                         _("The trace records only the order of events."));

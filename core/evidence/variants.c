@@ -3,8 +3,12 @@
 #include "evidence/evidence-private.h"
 
 const char *const quo_doubt_ids[QUO_N_DOUBTS] = {
+  /* Assumption "clock-skew": The clocks of an imported trace's hosts are skewed, so the real-time
+   * order is uncertain. */
   [QUO_DOUBT_SKEW] = "clock-skew",
+  /* Assumption "branches": An imported diagram has branches, so it describes several executions. */
   [QUO_DOUBT_BRANCHES] = "branches",
+  /* Assumption "truncated-trace": An imported trace is incomplete, so operations may be missing. */
   [QUO_DOUBT_TRUNCATED] = "truncated-trace",
 };
 

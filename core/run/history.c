@@ -147,6 +147,8 @@ add_increment (Reader         *self,
   quo_history_add_part (self->history, QUO_OPERATION_READ, key, QUO_VALUE_NONE, QUO_VALUE_UNKNOWN);
   quo_history_add_part (self->history, QUO_OPERATION_WRITE, key, (QuoValue) write.values[2],
                         QUO_VALUE_UNKNOWN);
+  /* Assumption "increments": The read and the write of an increment are checked as one
+   * transaction. */
   quo_history_assume (self->history, "increments",
                       _("The read and the write of an increment are checked as one transaction."));
 
@@ -344,6 +346,10 @@ add_initial (Reader                *self,
       return;
     }
 
+  /* Assumption "command-writes": A protocol's own action, such as `update` or `begin`, wrote a key.
+   * Nobody acknowledges it, so it is an indeterminate write of the process `(script)`. */
+  /* Assumption "pending-initial": An update in the initial state may be uncommitted or missing from
+   * a replica. Such updates are treated as indeterminate writes. */
   if (*process == 0 && initial->is_command)
     quo_history_assume (self->history, "command-writes",
                         _("An update by a protocol's own action is treated as an indeterminate "
@@ -495,6 +501,8 @@ build_history (QuoSim             *sim,
         _("Number of transactions skipped because their reads and writes are not "
           "recorded: %u."), reader.n_opaque);
 
+      /* Assumption "opaque-transactions": Transactions that do not list their reads and writes are
+       * ignored. */
       quo_history_assume (reader.history, "opaque-transactions", text);
     }
 
@@ -521,8 +529,14 @@ quo_sim_history (QuoSim *sim)
 }
 
 const char * const quo_other_bounds_ids[QUO_N_MODELS] = {
+  /* Assumption "other-staleness-bounds": The expectations give `bounded-staleness` several bounds.
+   * The verdict uses one, and the text lists the others. */
   [QUO_MODEL_BOUNDED_TIME] = "other-staleness-bounds",
+  /* Assumption "other-version-bounds": The expectations give `bounded-versions` several bounds. The
+   * verdict uses one, and the text lists the others. */
   [QUO_MODEL_BOUNDED_VERSIONS] = "other-version-bounds",
+  /* Assumption "other-convergence-bounds": The expectations give `eventual` several bounds. The
+   * verdict uses one, and the text lists the others. */
   [QUO_MODEL_EVENTUAL] = "other-convergence-bounds",
 };
 
@@ -680,6 +694,8 @@ adopt_scenario (QuoRun     *self,
                               eventual != NULL ? choose_expectation (eventual) : NULL,
                               &bounds.quiet, &bounds.final_reads);
   quo_history_set_bounds (history, &bounds);
+  /* Assumption "cut-short": The run stopped at a resource limit. Checking an export of the run also
+   * gives exit status 4. */
   if (quo_run_is_cut_short (self) || self->status == QUO_SIM_CANCELLED)
     quo_history_assume (history, "cut-short",
                         _("The run was cut short, so later operations are missing."));

@@ -138,6 +138,8 @@ check_part (QuoRun *self,
         }
       quo_run_confirm_loss (self, part, verdict);
       verdict->n_ignored = quo_history_operations (history)->n - verdict->n_checked;
+      /* Assumption "initial": Keys start with the listed values. Use `--initial` to override these
+       * values. */
       if (initial != NULL && !quo_assumptions_contain (verdict->assumptions, "initial"))
         quo_assumptions_add (&verdict->assumptions, "initial", initial);
       copy_assumptions (self, verdict, quo_history_assumptions (history));

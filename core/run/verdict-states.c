@@ -136,6 +136,7 @@ decide (QuoVerdict *verdict, QuoVerdictKind kind, guint32 n_checked, char *sente
   for (guint i = 0; verdict->assumptions != NULL && i < verdict->assumptions->len; i++)
     if (g_str_equal (((QuoAssumption *) verdict->assumptions->pdata[i])->id, "writes-only"))
       g_ptr_array_remove_index (verdict->assumptions, i);
+  /* Assumption "replica-states": Eventual consistency was decided from the replicas' states. */
   quo_assumptions_add (&verdict->assumptions, "replica-states",
                        _ ("Convergence is judged by the replicas' states at the end of the run."));
 }

@@ -12,8 +12,10 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from definitions import assumption_table, limit_table, warning_tables
 from keys import key_tables
 from markup import code, escape, slug, table
+from shortcuts import shortcut_tables
 
 SOURCE = Path(__file__).parent
 GENERATED = SOURCE / 'reference/generated'
@@ -91,10 +93,14 @@ def main() -> None:
     parser.add_argument('--check', action='store_true', help='fail if a page is out of date')
     parser.add_argument('cli', help='path of quorate-cli')
     parser.add_argument('schema', type=Path, help='path of the scenario schema')
+    parser.add_argument('print_caps', help='path of tests/data/print-caps')
     options = parser.parse_args()
-    tables = {'scenario-keys.md': key_tables(options.schema, SOURCE, GENERATED),
-              'models.md': model_tables(options.cli),
+    tables = {'scenario-keys.md': [*key_tables(options.schema, SOURCE, GENERATED),
+                                   *warning_tables()],
+              'models.md': [*model_tables(options.cli), *assumption_table()],
               'protocols.md': protocol_tables(options.cli),
+              'protocol-limits.md': limit_table(options.print_caps),
+              'shortcuts.md': shortcut_tables(),
               'databases.md': database_tables()}
     for name, blocks in tables.items():
         old = (GENERATED / name).read_text(encoding='utf-8')

@@ -181,15 +181,16 @@ endif
 
 # The manual's reference tables are committed, so that they can be read without a build.
 generate_manual = find_program ('../../data/help/generate.py')
+print_caps = executable ('print-caps', 'print-caps.c', dependencies: protocol_dep)
 run_target (
   'update-manual',
-  command: [generate_manual, quorate_cli, scenario_schema],
+  command: [generate_manual, quorate_cli, scenario_schema, print_caps],
   env: {'PYTHONDONTWRITEBYTECODE': '1'},
 )
 test (
   'manual-tables',
   generate_manual,
-  args: ['--check', quorate_cli, scenario_schema],
+  args: ['--check', quorate_cli, scenario_schema, print_caps],
   env: test_env,
   suite: 'data',
   timeout: test_timeout,

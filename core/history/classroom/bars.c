@@ -175,6 +175,7 @@ report_ignored_bars (QuoHistory *history, const QuoClassroomOperation *bare, gui
                               "operation."),
                            stray_line);
 
+  /* Assumption "ignored-bars": An exercise draws intervals that give no time. */
   quo_history_assume (history, "ignored-bars", text);
 }
 
@@ -270,6 +271,7 @@ check_ties (const char *name, const GArray *events, QuoHistory *history, GError 
                                    g_strdup (_ ("this column is ambiguous, because two processes "
                                                 "both end and begin an interval in it; give each "
                                                 "interval its own bars")));
+      /* Assumption "touching-bars": Intervals of an exercise that touch in one column overlap. */
       if (do_bars_touch)
         quo_history_assume (history, "touching-bars",
                             _ ("Intervals that touch in one column overlap."));

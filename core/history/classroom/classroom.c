@@ -97,6 +97,8 @@ quo_classroom_read (const char *name, const GString *text, const char *initial, 
   quo_classroom_resolve_initial_values (&scanned, initial, history);
   if (quo_classroom_has_intervals (&scanned, history))
     {
+      /* Assumption "classroom-notation": The history is in classroom notation. The text says
+       * whether its columns give real time. */
       quo_history_assume (history, QUO_ASSUME_CLASSROOM,
                           _ ("The bars are intervals, and their columns give real time."));
       return quo_classroom_add_intervals (name, scanned.programs, history, error)

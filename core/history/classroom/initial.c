@@ -106,6 +106,7 @@ warn_of_unread_values (const QuoClassroomText *text, QuoHistory *history)
                                     "No read returns the initial values %s.", n),
                        list->str);
 
+  /* Assumption "initial-unread": An exercise states an initial value that no read returns. */
   quo_history_assume (history, "initial-unread", warning);
 }
 

@@ -503,6 +503,8 @@ report_continuation (const ClassroomScanner *self)
                          "A line without a name, such as line %u, continues the process above it."),
                        self->continued_line);
 
+  /* Assumption "continued-lines": A line of an exercise that has no name continues the process
+   * above it. */
   quo_history_assume (self->history, "continued-lines", text);
 }
 

@@ -117,6 +117,8 @@ quo_classroom_as_transactions (QuoHistory *self)
 
   quo_each (const TypedTransaction, transaction, transactions)
     add_transaction (grouped, self, transaction, next);
+  /* Assumption "lines-are-transactions": For isolation levels, the lines of an exercise are taken
+   * as transactions. */
   quo_history_assume (grouped, QUO_ASSUME_TRANSACTIONS,
                       has_joined_lines ? _ (
                         "For isolation levels, the lines with the same name are one transaction.")

@@ -215,6 +215,7 @@ check_timestamps (QuoEventFile *file)
         count (&early, event);
       last_completion = MAX (last_completion, timed->time);
     }
+  /* Assumption "timestamp-order": The order of the lines contradicts their timestamps. */
   if (early.n > 0)
     quo_events_note (
       file, QUO_ASSUME_TIMESTAMP_ORDER,
@@ -230,6 +231,8 @@ check_timestamps (QuoEventFile *file)
 static void
 report (QuoEventFile *file, const Tallies *tallies)
 {
+  /* Assumption "changed-arguments": An update has different values in its invocation and its
+   * completion. The value in the invocation is used. */
   if (tallies->arguments.n > 0)
     quo_events_note (file, "changed-arguments",
                      g_dngettext (GETTEXT_PACKAGE,
@@ -240,6 +243,8 @@ report (QuoEventFile *file, const Tallies *tallies)
                                   "invocations are used.",
                                   tallies->arguments.n),
                      tallies->arguments.n, tallies->arguments.first_line);
+  /* Assumption "changed-transactions": A transaction lists different operations in its invocation
+   * and its completion. */
   if (tallies->transactions.n > 0)
     quo_events_note (
       file, "changed-transactions",

@@ -126,6 +126,7 @@ quo_events_expand_drains (QuoEventFile *file)
     }
   g_array_unref (file->events);
   file->events = out;
+  /* Assumption "drain": A drain is treated as a series of dequeues that empties the queue. */
   quo_events_note (file, "drain", "%s",
                    overlaps ? _ ("A drain is treated as a series of dequeues that empties the "
                                  "queue. If a drain overlaps other operations, the order of its "

@@ -188,6 +188,7 @@ static gboolean
 skip_truncated (QuoEventFile *file, QuoScanner *scanner, QuoJsonPlace place)
 {
   g_clear_error (&scanner->error);
+  /* Assumption "truncated": The last line of the file may be incomplete. */
   quo_events_note (file, "truncated", _ ("Line %u is truncated and was skipped."), place.line);
 
   return TRUE;
@@ -270,6 +271,7 @@ quo_events_scan_line (QuoEventFile *file,
     read_value (file, scanner, &event);
   if (state->is_unterminated && is_truncated (file, scanner, &event))
     return skip_truncated (file, scanner, event.place);
+  /* Assumption "extra-text": Text after the value of an event is ignored. */
   if (event.has_error && event.type <= QUO_EVENT_OK
       && !quo_assumptions_contain (file->notes, "extra-text"))
     quo_events_note (file, "extra-text",

@@ -265,6 +265,8 @@ add_invocations (QuoEventFile *file)
       g_array_append_val (file->events, event);
     }
   file->is_untimed = TRUE;
+  /* Assumption "no-invocations": The history has no invocations, so operations of different
+   * processes are not ordered in real time. */
   quo_events_note (file, "no-invocations", "%s",
                    _ ("The history has no invocations, so operations of different processes are "
                       "not ordered in real time."));

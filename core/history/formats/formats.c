@@ -134,6 +134,7 @@ scan_lines (QuoEventFile *file, QuoScanner *scanner, Source *source)
       }
   for (guint32 i = 0; state.earliest < 0 && i < file->events->len; i++)
     quo_event_at (file, i)->time -= state.earliest;
+  /* Assumption "other-lines": Lines that are not events were skipped. */
   if (state.n_skipped > 0)
     quo_events_note (file, "other-lines",
                      g_dngettext (GETTEXT_PACKAGE, "%u line is not an event and was skipped.",
@@ -226,6 +227,8 @@ read_events (Source *source, gboolean has_lines, GError **error)
       if (names == NULL)
         return NULL;
       file.names = names;
+      /* Assumption "operation-names": The names of operations were mapped by
+       * `--operation-names`. */
       quo_events_note (&file, "operation-names", _ ("Operation names are mapped: %s."), mapping);
     }
   file.events = g_array_new (FALSE, FALSE, sizeof (QuoFileEvent));

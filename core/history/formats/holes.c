@@ -101,6 +101,8 @@ drop_versions (QuoEventFile *file)
       if (event->type != QUO_EVENT_NEMESIS && quo_term_is_pair (terms, event->value))
         event->value = quo_term_nth (terms, event->value, 1);
     }
+  /* Assumption "ignored-versions": Values are read as pairs of a version and a value, and the
+   * versions are not checked. */
   quo_events_note (
     file, "ignored-versions", "%s",
     _ ("Values are read as [version value] pairs, and the versions are not checked."));
@@ -173,6 +175,7 @@ is_indeterminate (const QuoEventFile *file, const QuoFileEvent *call)
 static void
 note_unknown_arguments (QuoEventFile *file)
 {
+  /* Assumption "unknown-arguments": The value of an indeterminate update is unknown. */
   quo_events_note (file, "unknown-arguments", "%s",
                    _ ("The value of an indeterminate update is unknown."));
 }
@@ -326,6 +329,7 @@ quo_events_fill_holes (QuoEventFile *file)
   /* Only a successful update shows whether nil is a value. */
   if (has_open && !has_ok && file->header == NULL)
     note_unknown_arguments (file);
+  /* Assumption "completed-arguments": An update takes its value from its completion. */
   if (n > 0)
     quo_events_note (file, "completed-arguments",
                      g_dngettext (GETTEXT_PACKAGE, "%u update takes its value from its completion.",

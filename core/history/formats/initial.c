@@ -96,6 +96,8 @@ report_unused (QuoHistory *self, const char *text, QuoObject object)
     = g_strdup_printf (_ ("The initial value %s was not used for keys of type “%s”."), text,
                        quo_data_types[object]->id);
 
+  /* Assumption "initial-unused": The value of `--initial` is not valid for keys of the named
+   * type. */
   quo_history_assume (self, "initial-unused", sentence);
 }
 

@@ -203,9 +203,12 @@ quo_events_rewrite_kafka (QuoEventFile *file)
       if (!rewrite (file, call, g_array_set_size (parts, 0)))
         return FALSE;
     }
+  /* Assumption "ignored-results": The results of failed or indeterminate operations on a Kafka log
+   * are ignored. */
   if (ignores_results)
     quo_events_note (file, "ignored-results", "%s",
                      _ ("The results of failed or indeterminate operations are ignored."));
+  /* Assumption "blank-final-polls": A final poll succeeded without a result, as in Maelstrom. */
   if (has_blank_poll)
     quo_events_note (file, "blank-final-polls", "%s",
                      _ ("A final poll succeeded without a result, as in Maelstrom."));

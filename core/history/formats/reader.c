@@ -432,6 +432,7 @@ report_workload (Reader *self, guint objects)
     return;
   text = g_strdup_printf (self->history->parts.n > 0 && name == NULL
                             ? _("Workload: %s transactions.") : _("Workload: %s."), types->str);
+  /* Assumption "workload": The text names the data types of a history file. */
   quo_history_assume (self->history, "workload", text);
 }
 
@@ -460,6 +461,8 @@ report_nil_reads (Reader *self)
     g_dngettext (GETTEXT_PACKAGE, "%u read returned nil, which means that the key was empty.",
                  "%u reads returned nil, which means that the key was empty.", n), n);
 
+  /* Assumption "nil-reads": A read of nil either matches any state or means an empty key, as
+   * `--nil-reads` chooses. */
   report_choice (self, QUO_CONVENTION_NIL_READS, unknown, empty);
 }
 
@@ -472,6 +475,7 @@ report_missing_results (Reader *self)
                  "%u successful operations (first on line %u) lack their results. Add each result "
                  "as “value”.", self->n_missing), self->n_missing, self->first_missing);
 
+  /* Assumption "missing-results": A successful operation lacks its result. */
   if (self->n_missing > 0)
     quo_history_assume (self->history, QUO_ASSUME_MISSING_RESULTS, text);
 }
@@ -499,16 +503,24 @@ report_conventions (Reader *self)
             file->header != NULL && choice[QUO_CONVENTION_LOCK_OWNERS] != QUO_READING_NO);
   if (file->header == NULL)
     report_workload (self, objects);
+  /* Assumption "pairs": Values are read as pairs of a key and a value. */
   if (file->is_keyed)
     quo_history_assume (history, "pairs", _("Values are read as [key value] pairs."));
   report_nil_reads (self);
+  /* Assumption "failed-cas": A failed compare-and-set either is ignored or found another value, as
+   * `--failed-cas` chooses. */
   report_choice (self, QUO_CONVENTION_FAILED_CAS, _("A failed compare-and-set is ignored."),
                  _("If a compare-and-set failed without an error, Quorate assumes that the "
                    "comparison failed."));
+  /* Assumption "lock-owners": Either any process or only the holder may release a lock, as
+   * `--lock-owners` chooses. */
   report_choice (self, QUO_CONVENTION_LOCK_OWNERS, _("Any process may release a lock."),
                  _("Only the process that holds a lock may release it."));
+  /* Assumption "negative-balances": The text says whether balances may be negative, which
+   * `--negative-balances` chooses. */
   report_choice (self, QUO_CONVENTION_NEGATIVE_BALANCES, _("Balances must not be negative."),
                  _("Balances may be negative."));
+  /* Assumption "empty-string": An empty string counts as an absent value. */
   if (self->has_empty_write && file->header == NULL)
     quo_history_assume (history, "empty-string", _("An empty string counts as an absent value."));
   report_missing_results (self);

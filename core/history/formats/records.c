@@ -103,6 +103,8 @@ assign_processes (QuoEventFile *file, GArray *records)
       if (label != NULL)
         record->call.process = record->end.process = quo_terms_add_word (&file->terms, label);
     }
+  /* Assumption "overlapping-records": An operation overlaps another one of the same process, so it
+   * is checked as part of a separate session. */
   if (n_moved > 0)
     quo_events_note (
       file, "overlapping-records",

@@ -60,6 +60,7 @@ report (const Repeats *self)
                  self->n_repeating),
     self->n_repeating, origin, quo_history_text (self->history, self->example));
 
+  /* Assumption "repeated-elements": A read of a set lists an element twice, which counts once. */
   quo_history_assume (self->history, "repeated-elements", text);
 }
 
@@ -86,6 +87,7 @@ quo_events_remove_repeats (const QuoEventFile *file, QuoHistory *history)
     return;
   history->lists->conventions.choice[QUO_CONVENTION_REPEATED_ELEMENTS]
     = self.keeps ? QUO_READING_YES : QUO_READING_NO;
+  /* Assumption "unique-elements": A read of a set must not repeat an element. */
   if (!self.keeps)
     report (&self);
   else if (choice == QUO_READING_YES)

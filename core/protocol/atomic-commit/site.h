@@ -31,6 +31,8 @@ enum
   QUO_COMMIT_N_CAPS
 };
 
+/* Limit "queued-transactions": Transactions that wait while the coordinator reserves the next block
+ * of transaction numbers on disk */
 #define QUO_COMMIT_CAPS \
   { "queued-transactions", QUO_COMMIT_QUEUED_MAX, N_("a transaction was refused as busy") }
 

@@ -358,12 +358,16 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "waiting-operations": Waiting reads, writes and fetches, each */
   [CAP_WAITING]
     = { "waiting-operations", QUO_CACHE_WAIT_MAX,
         N_("an operation was refused as busy, or a refresh was skipped") },
+  /* Limit "tracked-keys": Pairs of key and writer at a cache or peer. A peer's own writes of
+   * further keys fail */
   [CAP_SEEN]
     = { "tracked-keys", QUO_CACHE_SEEN_MAX,
         N_("values of further keys were not stored") },
+  /* Limit "origin-keys": Keys at the origin */
   [CAP_KEYS]
     = { "origin-keys", QUO_CACHE_KEYS_MAX,
         N_("writes to further keys failed") },

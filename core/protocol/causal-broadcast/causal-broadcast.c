@@ -408,6 +408,7 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "list-bytes": Bytes of a list built by appends */
   [CAP_VALUE]
     = { "list-bytes", VALUE_MAX,
         N_("an append failed") },

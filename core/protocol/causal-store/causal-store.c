@@ -455,27 +455,35 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "unreplicated-writes": Own writes that another data centre lacks */
   [CAP_OUTBOX]
     = { "unreplicated-writes", QUO_CAUSAL_OUTBOX_MAX,
         N_("a write was refused as busy") },
+  /* Limit "waiting-writes": Remote writes that wait for their dependencies */
   [CAP_WAITING]
     = { "waiting-writes", QUO_CAUSAL_WAITING_MAX,
         N_("a remote write was dropped and had to be resent") },
+  /* Limit "waiting-checks": Waiting dependency checks */
   [CAP_ASKERS]
     = { "waiting-checks", QUO_CAUSAL_ASKERS_MAX,
         N_("a dependency check was dropped and had to be resent") },
+  /* Limit "waiting-reads": Blocked reads */
   [CAP_READERS]
     = { "waiting-reads", QUO_CAUSAL_READERS_MAX,
         N_("a read was refused as busy") },
+  /* Limit "context-entries": Versions that a session has read since its last write */
   [CAP_CONTEXT]
     = { "context-entries", QUO_CAUSAL_CONTEXT_MAX,
         N_("an operation did not succeed") },
+  /* Limit "dependencies": Dependencies of one write */
   [CAP_DEPS]
     = { "dependencies", QUO_CAUSAL_DEPS_MAX,
         N_("a write was refused") },
+  /* Limit "transaction-keys": Keys in one read transaction */
   [CAP_KEYS]
     = { "transaction-keys", QUO_CAUSAL_KEYS_MAX,
         N_("a transaction failed") },
+  /* Limit "transaction-attempts": Attempts of one read transaction */
   [CAP_ATTEMPTS]
     = { "transaction-attempts", ATTEMPTS_MAX,
         N_("a transaction was refused as busy") },

@@ -331,6 +331,7 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "early-updates": Updates that arrived out of order. A dropped one is resent */
   [CAP_EARLY]
     = { "early-updates", EARLY_MAX,
         N_("an update that arrived out of order was dropped") },

@@ -409,6 +409,7 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "early-entries": Entries that arrived out of order. A dropped one is resent */
   [CAP_EARLY]
     = { "early-entries", EARLY_MAX,
         N_("an entry that arrived out of order was dropped") },

@@ -436,13 +436,16 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "siblings": Siblings of a key after a write */
   [CAP_SIBLINGS]
     = { "siblings", QUO_VERSIONS_MAX,
         N_("a write failed") },
+  /* Limit "merged-siblings": Siblings of a key after a merge */
   [CAP_MERGE]
     = { "merged-siblings", QUO_VERSIONS_MAX,
         N_("a received version was not merged"),
         1 << INVARIANT_WRITE_QUORUM | 1 << INVARIANT_OVERLAP | 1 << INVARIANT_READ_ORDER },
+  /* Limit "visibility-nodes": Nodes in the cluster */
   [CAP_PARTS]
     = { "visibility-nodes", MAX_PARTS,
         N_("“t-visibility” was not measured") },

@@ -678,6 +678,7 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "value-bytes": Bytes of a key, a value or a list built by appends */
   [CAP_VALUE]
     = { "value-bytes", VALUE_MAX,
         N_("an operation failed") },

@@ -405,14 +405,17 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "tagged-values": Elements and siblings of a key after an update */
   [CAP_DOTS]
     = { "tagged-values", QUO_DOTS_MAX,
         N_("an update failed") },
+  /* Limit "merged-values": Elements and siblings of a key after a merge */
   [CAP_MERGE]
     = { "merged-values", QUO_DOTS_MAX,
         N_("a received state was not merged"),
         1 << INVARIANT_CONVERGENCE | 1 << INVARIANT_NO_LOST_WRITE
         | 1 << INVARIANT_NO_RESURFACING },
+  /* Limit "count": One replica's increments or decrements of a counter */
   [CAP_COUNT]
     = { "count", G_MAXINT64,
         N_("an update of a counter failed") },

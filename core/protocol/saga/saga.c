@@ -250,6 +250,7 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "open-sagas": Unfinished sagas */
   [CAP_OPEN_SAGAS]
     = { "open-sagas", OPEN_SAGAS_MAX,
         N_("a further saga was not started") },

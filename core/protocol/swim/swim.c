@@ -360,9 +360,11 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "members": Nodes in the cluster */
   [CAP_MEMBERS]
     = { "members", QUO_SWIM_MEMBERS_MAX,
         N_("the further nodes took no part") },
+  /* Limit "relayed-pings": Indirect pings in progress */
   [CAP_RELAYS]
     = { "relayed-pings", QUO_SWIM_RELAYS_MAX,
         N_("the oldest relayed ping was forgotten") },

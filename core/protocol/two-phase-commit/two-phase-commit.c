@@ -399,6 +399,7 @@ static const QuoInvariantSpec invariants[] = {
 
 static const QuoCapSpec caps[] = {
   QUO_COMMIT_CAPS,
+  /* Limit "waiting-fetches": Reads that wait for locked keys */
   [CAP_QUESTIONS]
     = { "waiting-fetches", QUESTIONS_MAX,
         N_("the oldest request for locked keys was dropped") },

@@ -276,6 +276,8 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoCapSpec caps[] = {
+  /* Limit "siblings": Siblings. Each blind update, which is a write by a process that has not read
+   * the value, adds one */
   [CAP_SIBLINGS]
     = { "siblings", QUO_VERSIONS_MAX,
         N_("a blind update was refused; each process has an equal share of the limit") },

@@ -96,6 +96,8 @@ get_workload_ops (const QuoClientConfig *client, const QuoJson *workload)
 static void
 lint_participants (QuoReader *reader, guint ops)
 {
+  /* Warning "no-participant": The only node is the coordinator, so transactions have no data to
+   * work on. */
   if (reader->scenario->n_nodes == 1 && (ops & QUO_TAKES (QUO_OP_TRANSACTION)) != 0
       && quo_semantics_of (&reader->protocol->declaration)->has_plain_coordinator)
     quo_reader_warn (reader, "no-participant", quo_json_get (reader->scenario->root, "nodes"),

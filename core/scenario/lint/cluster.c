@@ -49,6 +49,8 @@ lint_node_counts (QuoReader *reader)
       int wanted = (int) quo_scenario_integer_option (reader->scenario, id);
       int used = (int) quo_scenario_option_in_effect (reader->scenario, option);
 
+      /* Warning "too-few-nodes": `replicas` is set to more than the number of nodes that store
+       * data. */
       if (used < wanted)
         quo_reader_warn (reader, "too-few-nodes", quo_json_nth (options, i),
                          _ ("“%s” is %d, but there are too few nodes, so the run uses %d"), id,
@@ -63,6 +65,8 @@ lint_expiry (QuoReader *reader)
   const QuoJson *options = quo_json_get (reader->scenario->root, "options");
   const QuoJson *ttl = quo_json_get (options, "time-to-live");
 
+  /* Warning "no-expiry": `time-to-live` is set to 0, which disables expiry, and no update replaces
+   * the entries. */
   if (ttl != NULL && quo_declaration_is_about (&reader->protocol->declaration, QUO_ABOUT_CACHES)
       && quo_condition_holds (reader->config, "time-to-live=0s writers=origin propagation!=update"))
     quo_reader_warn (reader, "no-expiry", ttl, "%s",

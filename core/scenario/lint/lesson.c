@@ -14,6 +14,8 @@ lint_marks (QuoReader *reader, const QuoJson *text)
 
   g_autoptr (GPtrArray) names = quo_marked_text_unknown (reader->scenario, quo_json_text (text));
 
+  /* Warning "unknown-mark": A name in brackets in a lesson's text is not a node, client, message or
+   * value of the scenario. */
   for (guint i = 0; i < names->len; i++)
     quo_reader_warn (reader, "unknown-mark", text,
                      _ (

@@ -13,6 +13,8 @@ explain_strong (QuoReader *reader, const QuoSource *source, const QuoJson *value
 
   for (guint i = 0; i < quo_json_length (value); i++)
     explain_strong (reader, source, quo_json_nth (value, i));
+  /* Warning "strong-model": The scenario names the model `strong`. The warning says which model
+   * that stands for. */
   if (span.end <= source->length && span.end - span.start == sizeof word - 1
       && g_ascii_strncasecmp (source->text + span.start, word, sizeof word - 1) == 0
       && quo_model_find (quo_json_text (value)) >= 0)

@@ -10,6 +10,7 @@
 void
 quo_lint_unused (QuoReader *reader, const QuoJson *object, const char *key, const char *reason)
 {
+  /* Warning "unused-key": The key does not apply, like `amount` on a crash. */
   quo_reader_warn (reader, "unused-key", quo_json_get (object, key), _ ("“%s” has no effect: %s"),
                    key, reason);
 }
@@ -24,6 +25,7 @@ quo_lint_after_end (QuoReader *reader, const QuoJson *value, QuoTime time)
   g_autofree char *when = quo_time_format (time);
   g_autofree char *end = quo_time_format (reader->scenario->until);
 
+  /* Warning "after-end": The specified time is after the end of the run. */
   quo_reader_warn (reader, "after-end", value,
                    _ ("the time %s is never reached: the run ends at %s"), when, end);
 

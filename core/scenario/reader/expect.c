@@ -293,6 +293,8 @@ read_field (QuoReader      *reader,
   expectation->is_retired = quo_declaration_is_retired_field (declaration, expectation->id);
   if (expectation->is_retired)
     {
+      /* Warning "retired-name": The scenario names a state field or a type of disk write that
+       * existed only in an earlier release. */
       quo_reader_warn (reader, "retired-name", name,
                        _("this expectation is skipped: the protocol no longer has the field "
                          "“%s”"), expectation->id);

@@ -428,6 +428,8 @@ check_rows (QuoReader    *reader,
         {
           g_autofree char *node = quo_scenario_participant (reader->scenario, warning.node);
 
+          /* Warning "initial-state": The protocol cannot reach the initial state of a node, or an
+           * initial value cannot be applied. */
           quo_reader_warn (reader, "initial-state", source->json,
                            /* Translators: a protocol, a node, and a clause. */
                            _("%s cannot reach the initial state of %s: %s"),

@@ -97,6 +97,7 @@ warn_if_formula (QuoReader *reader, const QuoJson *json, const char *key, const 
   const char *rest = g_str_has_prefix (value, key) ? value + strlen (key) : "";
 
   rest += strspn (rest, " ");
+  /* Warning "stored-as-text": A written value looks like a formula, but is stored as text. */
   if (*rest != '\0'
       && (strchr ("+*", *rest) != NULL
           || (*rest == '-' && rest[1] != '\0' && rest[1 + strspn (rest + 1, " 0123456789")] == 0)))

@@ -12,7 +12,6 @@ token_ring = static_library ('test-token-ring', 'token-ring.c', dependencies: pr
 
 foreach name, deps : {
   'any-script': [test_common],
-  'caps': [protocol_dep],
   'conditions': [test_common, sketch],
   'growth': [test_common, sketch],
   'initial': [test_common, sketch],

@@ -110,6 +110,7 @@ warn_unreached (GHashTable *reached, QuoScenario *lesson)
   const QuoJson *own = outcomes_of (lesson);
   g_autoptr (GPtrArray) warnings = quo_warnings_new ();
 
+  /* Warning "unreached-outcome": `run --controls` found no setting that gives this outcome. */
   for (guint i = 0; i < quo_json_length (own); i++)
     if (!g_hash_table_contains (reached, quo_json_nth (own, i)))
       quo_warnings_add (warnings, lesson, "unreached-outcome", quo_json_nth (own, i),
