@@ -300,8 +300,8 @@ add_anchor (GPtrArray *warnings,
   guint nth = (guint) quo_reader_int (moment, "nth", 1);
 
   /* Warning "unmatched-anchor": An anchor matches no event of the run. */
-  /* Warning "anchor-order": The times of a step are out of order, or its anchor is earlier than the
-   * previous step. */
+  /* Warning "anchor-order": The times of a lesson's step are out of order, or its anchor is earlier
+   * than the previous step. */
   if (cause != NULL && time == QUO_TIME_NEVER)
     quo_warnings_add (warnings, run->scenario, "unmatched-anchor", cause,
                       _ ("the anchor matches nothing with this cause"));

@@ -271,7 +271,8 @@ check_ties (const char *name, const GArray *events, QuoHistory *history, GError 
                                    g_strdup (_ ("this column is ambiguous, because two processes "
                                                 "both end and begin an interval in it; give each "
                                                 "interval its own bars")));
-      /* Assumption "touching-bars": Intervals of an exercise that touch in one column overlap. */
+      /* Assumption "touching-bars": In a drawn exercise, two operations count as concurrent if one
+       * ends in the column in which the other begins. */
       if (do_bars_touch)
         quo_history_assume (history, "touching-bars",
                             _ ("Intervals that touch in one column overlap."));

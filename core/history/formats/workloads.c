@@ -456,7 +456,8 @@ quo_events_rewrite (QuoEventFile *file)
     return FALSE;
   file->is_text = (!for_all (file, is_not_get) || !for_all (file, reads_no_string))
                   && for_all (file, reads_no_list);
-  /* Assumption "unmarked-final-reads": A text log does not mark final reads. */
+  /* Assumption "unmarked-final-reads": Jepsen's text log does not say which reads of a set are its
+   * final ones. */
   if (file->is_log && quo_events_have (file, QUO_OPERATION_ADD) && !for_all (file, reads_no_number))
     quo_events_note (file, "unmarked-final-reads", "%s",
                      _ ("A text log does not mark final reads."));
