@@ -6,6 +6,7 @@
 #include "fixture.h"
 
 #include "diagram/views/network/pin.h"
+#include "protocol/protocol.h"
 #include "scene/scene-private.h"
 #include "trace/text/describe.h"
 
@@ -14,7 +15,29 @@
 #define MS QUO_MILLISECOND
 
 static void
-every_protocol_has_tidy_cards (void)
+assert_tidy_throughout (const char *name)
+{
+  g_autoptr (QuoRun) run = fixture_shipped (name);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  QuoTrace *trace = quo_run_trace (run);
+
+  g_test_message ("%s", name);
+  for (guint k = 0; k < 12; k++)
+    {
+      QuoView view = { .viewport.width = k < 6 ? 660 : 1300,
+                       .viewport.height = 560,
+                       .viewport.zoom = 1,
+                       .content.lowest = QUO_LEVEL_CONTEXT,
+                       .interaction.time
+                       = quo_trace_time (trace, (quo_trace_length (trace) - 1) * (k % 6) / 5) };
+      g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+
+      assert_tidy (scene, quo_trace_n_nodes (trace));
+    }
+}
+
+static void
+examples_have_tidy_cards (void)
 {
   static const char *const names[] = { "best-effort-lost-write",
                                        "bully-partition",
@@ -40,24 +63,19 @@ every_protocol_has_tidy_cards (void)
                                        "vector-clocks-dots" };
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    assert_tidy_throughout (names[i]);
+}
+
+static void
+every_protocol_has_tidy_cards (void)
+{
+  for (const QuoProtocol *const *each = quo_protocols (); *each != NULL; each++)
     {
-      g_autoptr (QuoRun) run = fixture_shipped (names[i]);
-      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
-      QuoTrace *trace = quo_run_trace (run);
+      const QuoDeclaration *declaration = &(*each)->declaration;
+      g_autofree char *starter = g_strconcat ("../starters/", declaration->id, NULL);
 
-      g_test_message ("%s", names[i]);
-      for (guint k = 0; k < 12; k++)
-        {
-          QuoView view = { .viewport.width = k < 6 ? 660 : 1300,
-                           .viewport.height = 560,
-                           .viewport.zoom = 1,
-                           .content.lowest = QUO_LEVEL_CONTEXT,
-                           .interaction.time
-                           = quo_trace_time (trace, (quo_trace_length (trace) - 1) * (k % 6) / 5) };
-          g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
-
-          assert_tidy (scene, quo_trace_n_nodes (trace));
-        }
+      if (!declaration->has_programs)
+        assert_tidy_throughout (starter);
     }
 }
 
@@ -479,6 +497,7 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
 #define ADD(name, func) g_test_add_func ("/ui/diagram/cards/" name, func)
+  ADD ("examples-have-tidy-cards", examples_have_tidy_cards);
   ADD ("every-protocol-has-tidy-cards", every_protocol_has_tidy_cards);
   ADD ("a-companion-keeps-an-aisle", a_companion_keeps_an_aisle);
   ADD ("long-names-and-many-clients-fit", long_names_and_many_clients_fit);
