@@ -122,7 +122,7 @@ quo_canvas_class_init (QuoCanvasClass *klass)
 {
   static const char *const signals[]
     = { "diagram-changed", "folded-changed",  "laid-out",     "content-changed", "range-changed",
-        "excerpt-changed", "what-if-changed", "menu-changed", "resized" };
+        "excerpt-changed", "what-if-changed", "menu-changed", "resized",         "cancelled" };
 
   G_OBJECT_CLASS (klass)->dispose = quo_canvas_dispose;
   G_OBJECT_CLASS (klass)->finalize = quo_canvas_finalize;

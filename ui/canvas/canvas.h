@@ -8,6 +8,7 @@
  * - "diagram-changed" and "folded-changed", after the setters of those names;
  * - "laid-out", after a new layout;
  * - "content-changed", after that, and when the Algorithm view may show another step;
+ * - "cancelled", when the user gives up waiting for that step; the host should close the view;
  * - "range-changed", "excerpt-changed", "what-if-changed", "menu-changed" and "resized".
  */
 

@@ -4,12 +4,14 @@
  * a long run that takes many frames, as does the search for the positions of many cards. A
  * thread does that work while the view has no diagram. */
 
+#include "base/gettext.h"
 #include "canvas/canvas-private.h"
 #include "canvas/viewport/viewport.h"
 #include "diagram/pages/registry.h"
 #include "diagram/views/algorithm/algorithm.h"
 #include "diagram/views/exercise/exercise.h"
 #include "diagram/views/network/pin.h"
+#include "document/wait.h"
 
 /* So many events are laid out in about 4 ms. */
 #define EVENTS_AT_ONCE 20000
@@ -121,6 +123,7 @@ on_done (gpointer result, const GError *error, gpointer user_data)
 {
   QuoCanvas *self = user_data;
   Layout *layout = result;
+  gboolean is_cancelled = quo_job_is_cancelled (self->job);
 
   g_clear_pointer (&self->job, quo_job_stop);
   self->diagram = g_steal_pointer (&layout->diagram);
@@ -132,6 +135,8 @@ on_done (gpointer result, const GError *error, gpointer user_data)
       quo_canvas_call (self, request_tick);
     }
   settle (self, layout->follows);
+  if (is_cancelled)
+    g_signal_emit_by_name (self, "cancelled");
 }
 
 static void
@@ -167,6 +172,9 @@ start (QuoCanvas *self, QuoRun *run, gboolean follows)
       quo_document_hold_preview (self->document);
     }
   self->job = quo_job_start (work, layout, layout_free, NULL, on_done, self);
+  /* Only this view is slow, since it simulates the run again up to its step. */
+  if (quo_canvas_shows_steps (self))
+    quo_document_await_job (self->document, self->job, _ ("Finding the step…"));
   quo_canvas_invalidate (self);
 }
 

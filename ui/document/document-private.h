@@ -5,7 +5,7 @@
 #include "document/disk-file.h"
 #include "document/document.h"
 #include "document/investigation.h"
-#include "document/job.h"
+#include "document/wait.h"
 #include "document/preview.h"
 #include "document/storyline.h"
 #include "history/formats/reader.h"
@@ -112,7 +112,7 @@ struct _QuoDocument
   GFile *source;         /* what was read, if it cannot be saved to; or NULL */
   QuoConventions conventions; /* that it was read with */
   double progress;       /* 0: nothing to show yet */
-  QuoJob *awaited;       /* the slow job that is shown, see wait.h; or NULL */
+  QuoLongWait *awaited;  /* the slow work that is shown, or NULL */
 
   QuoTime time;
   QuoTime ahead;

@@ -667,7 +667,7 @@ quo_document_progress (QuoDocument *self)
  * quo_document_cancel:
  *
  * Stops making a run. The one that was there stays, and the edit that asked for
- * the new one is taken back. Otherwise stops the slow job that is shown, or else the check, and
+ * the new one is taken back. Otherwise stops the slow work that is shown, or else the check, and
  * keeps the verdicts reached so far.
  */
 void
@@ -679,7 +679,7 @@ quo_document_cancel (QuoDocument *self)
   else if (self->job != NULL)
     quo_job_cancel (self->job);
   else if (self->awaited != NULL && self->progress == 0)
-    quo_job_cancel (self->awaited);
+    quo_long_wait_cancel (self->awaited);
   else if (self->judge != NULL)
     quo_job_cancel (self->judge);
 }

@@ -3,7 +3,10 @@
 #include "document/remedy-preview.h"
 
 #include "answer/experiment/settling.h"
+#include "base/gettext.h"
+#include "document/investigation.h"
 #include "document/preview.h"
+#include "document/wait.h"
 #include "scenario/settings.h"
 
 #define SHARED "quo-remedy-preview"
@@ -15,8 +18,9 @@ struct _QuoRemedyPreview
   QuoDocument *document;
   guint choice;
   gboolean is_active;
-  QuoDocument *remedied; /* NULL unless the preview is active and has a remedy */
+  QuoDocument *remedied; /* NULL unless the preview is active, has a remedy and is not cancelled */
   QuoScenario *base;     /* of @remedied, before the remedy */
+  QuoLongWait *wait;     /* for the run of @remedied and its test of recovery, or NULL */
 };
 
 G_DEFINE_FINAL_TYPE (QuoRemedyPreview, quo_remedy_preview, G_TYPE_OBJECT)
@@ -39,12 +43,43 @@ follow_time (QuoRemedyPreview *self)
 }
 
 static void
-forget (QuoRemedyPreview *self)
+end_wait (QuoRemedyPreview *self)
 {
+  g_clear_pointer (&self->wait, quo_long_wait_end);
+}
+
+static void
+drop_remedied (QuoRemedyPreview *self)
+{
+  end_wait (self);
   if (self->remedied != NULL)
     g_signal_handlers_disconnect_by_data (self->remedied, self);
   g_clear_object (&self->remedied);
+}
+
+static void
+forget (QuoRemedyPreview *self)
+{
+  drop_remedied (self);
   g_clear_pointer (&self->base, quo_scenario_unref);
+}
+
+/* The base stays, so that the same remedy is not simulated again at once. */
+static void
+cancel (gpointer self)
+{
+  drop_remedied (self);
+  emit_changed (self);
+}
+
+static void
+on_answer (QuoRemedyPreview *self)
+{
+  const QuoAnswer *answer = quo_document_answer (self->remedied);
+
+  if (answer != NULL && !quo_answer_is_provisional (answer, quo_document_run (self->remedied)))
+    end_wait (self);
+  emit_changed (self);
 }
 
 /* A sketch gets the duration that applying the remedy would give it. A run without an end is
@@ -74,7 +109,10 @@ simulate (QuoRemedyPreview *self, const QuoRemedy *remedy)
   self->remedied = quo_document_new ();
   quo_document_set_scenario (self->remedied, edited, NULL);
   g_signal_connect_swapped (self->remedied, "notify::run", G_CALLBACK (follow_time), self);
-  g_signal_connect_swapped (self->remedied, "notify::answer", G_CALLBACK (emit_changed), self);
+  g_signal_connect_swapped (self->remedied, "notify::answer", G_CALLBACK (on_answer), self);
+  g_signal_connect_swapped (self->remedied, "failed", G_CALLBACK (end_wait), self);
+  if (quo_document_is_running (self->remedied))
+    self->wait = quo_long_wait_begin (self->document, _ ("Simulating the remedy…"), cancel, self);
 }
 
 static void

@@ -3,8 +3,9 @@
 #include "document/stepping.h"
 
 #include "base/each.h"
-#include "document/job.h"
+#include "base/gettext.h"
 #include "document/preview.h"
+#include "document/wait.h"
 #include "sim/results/step-bounds.h"
 
 #define STEPPING_KEY "quo-stepping"
@@ -18,6 +19,7 @@ struct _QuoStepping
   QuoRun *run;        /* of @job and @effects, or NULL */
   guint32 n_compared; /* its events when the latest job began */
   QuoJob *job;
+  gboolean is_cancelled;
   GPtrArray *effects;  /* QuoBugEffect; NULL until they are known */
   QuoScenario *sought; /* in whose run the first change of @sought_fault is wanted, or NULL */
   guint sought_fault;
@@ -39,6 +41,7 @@ on_compared (gpointer effects, const GError *error, gpointer user_data)
   g_clear_pointer (&self->job, quo_job_stop);
   g_clear_pointer (&self->effects, g_ptr_array_unref);
   self->effects = effects;
+  self->is_cancelled = effects == NULL;
   g_signal_emit_by_name (self, "changed");
   if (quo_document_is_running (self->document))
     return;
@@ -58,6 +61,7 @@ forget (QuoStepping *self)
   g_clear_pointer (&self->effects, g_ptr_array_unref);
   g_clear_pointer (&self->run, quo_run_unref);
   self->n_compared = 0;
+  self->is_cancelled = FALSE;
 }
 
 static gboolean
@@ -84,8 +88,12 @@ update (QuoStepping *self)
       || quo_run_n_events (run) - self->n_compared <= self->n_compared / 4)
     return;
   self->n_compared = quo_run_n_events (run);
+  self->is_cancelled = FALSE;
   self->job = quo_job_start (compare, quo_run_hold (run), (GDestroyNotify) quo_run_release,
                              (GDestroyNotify) g_ptr_array_unref, on_compared, self);
+  /* Nobody waits while the effects in the shorter run are shown. */
+  if (self->effects == NULL)
+    quo_document_await_job (self->document, self->job, _ ("Comparing the runs…"));
 }
 
 static void
@@ -171,7 +179,13 @@ quo_document_rule_effects (QuoDocument *document)
   return self->run == quo_document_run (document) ? self->effects : NULL;
 }
 
-/* Returns the one for @fault, or NULL. */
+gboolean
+quo_document_has_cancelled_comparison (QuoDocument *document)
+{
+  return quo_document_stepping (document)->is_cancelled;
+}
+
+/* Returns the effect of @fault, or NULL. */
 const QuoBugEffect *
 quo_document_rule_effect (QuoDocument *document, guint fault)
 {

@@ -19,6 +19,7 @@ gboolean quo_document_is_stepping (QuoDocument *document);
 guint32 quo_document_shown_step (QuoDocument *document);
 
 GPtrArray *quo_document_rule_effects (QuoDocument *document);
+gboolean quo_document_has_cancelled_comparison (QuoDocument *document);
 const QuoBugEffect *quo_document_rule_effect (QuoDocument *document, guint fault);
 void quo_document_seek_change (QuoDocument *document, guint fault);
 

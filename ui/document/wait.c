@@ -4,41 +4,67 @@
 
 #include "document/document-private.h"
 
-#define TICK_MS 200
-/* Most of these jobs follow an edit and are short, so they must not move the picture. */
-#define PATIENCE_MS 800
-
-typedef struct
+struct _QuoLongWait
 {
   QuoDocument *document; /* weak */
-  QuoJob *job;
   char *text;
+  QuoLongWaitCancelFunc cancel;
+  gpointer user_data;
+  guint timer; /* 0 if a job has the timer */
   guint elapsed_ms;
-} AwaitedJob;
+};
 
-/* Slow jobs are shown one at a time, and not during a drag. */
+/* Long waits are shown one at a time, and not during a drag. */
 static gboolean
 on_tick (gpointer data)
 {
-  AwaitedJob *self = data;
+  QuoLongWait *self = data;
   QuoDocument *document = self->document;
 
-  self->elapsed_ms += TICK_MS;
-  if (document == NULL || self->elapsed_ms < PATIENCE_MS)
+  self->elapsed_ms += QUO_WAIT_TICK_MS;
+  if (document == NULL || self->elapsed_ms < QUO_WAIT_PATIENCE_MS)
     return G_SOURCE_CONTINUE;
   if (document->awaited == NULL && !document->preview.is_active)
-    document->awaited = self->job;
-  if (document->awaited == self->job)
+    document->awaited = self;
+  if (document->awaited == self)
     g_signal_emit_by_name (document, "waiting", self->text);
   return G_SOURCE_CONTINUE;
 }
 
-static void
-on_end (gpointer data)
+static QuoLongWait *
+wait_new (QuoDocument *document, const char *text, QuoLongWaitCancelFunc cancel, gpointer user_data)
 {
-  AwaitedJob *self = data;
+  QuoLongWait *self = g_new (QuoLongWait, 1);
 
-  if (self->document != NULL && self->document->awaited == self->job)
+  *self = (QuoLongWait){ .text = g_strdup (text), .cancel = cancel, .user_data = user_data };
+  g_set_weak_pointer (&self->document, document);
+  return self;
+}
+
+/* For work that is not a single job. @cancel may call quo_long_wait_end(), which frees the result. */
+QuoLongWait *
+quo_long_wait_begin (QuoDocument *document,
+                     const char *text,
+                     QuoLongWaitCancelFunc cancel,
+                     gpointer user_data)
+{
+  QuoLongWait *self = wait_new (document, text, cancel, user_data);
+
+  self->timer = g_timeout_add (QUO_WAIT_TICK_MS, on_tick, self);
+  return self;
+}
+
+void
+quo_long_wait_cancel (QuoLongWait *self)
+{
+  self->cancel (self->user_data);
+}
+
+void
+quo_long_wait_end (QuoLongWait *self)
+{
+  g_clear_handle_id (&self->timer, g_source_remove);
+  if (self->document != NULL && self->document->awaited == self)
     {
       self->document->awaited = NULL;
       g_signal_emit_by_name (self->document, "waiting", NULL);
@@ -56,9 +82,7 @@ on_end (gpointer data)
 void
 quo_document_await_job (QuoDocument *self, QuoJob *job, const char *text)
 {
-  AwaitedJob *awaited = g_new (AwaitedJob, 1);
+  QuoLongWait *wait = wait_new (self, text, (QuoLongWaitCancelFunc) quo_job_cancel, job);
 
-  *awaited = (AwaitedJob){ .job = job, .text = g_strdup (text) };
-  g_set_weak_pointer (&awaited->document, self);
-  quo_job_set_timer (job, TICK_MS, on_tick, awaited, on_end);
+  quo_job_set_timer (job, QUO_WAIT_TICK_MS, on_tick, wait, (GDestroyNotify) quo_long_wait_end);
 }

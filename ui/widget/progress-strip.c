@@ -3,6 +3,7 @@
 #include "widget/progress-strip.h"
 
 #include "document/reading.h"
+#include "document/wait.h"
 #include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
@@ -13,8 +14,12 @@ struct _QuoProgressStrip
 {
   GtkBox parent_instance;
 
-  QuoDocument *document;
+  QuoDocument *document; /* or NULL */
   GtkWidget *revealer, *label, *bar, *cancel;
+
+  /* These belong to quo_progress_strip_keep_pulsing(). */
+  const char *text, *cancel_action;
+  guint timer, elapsed_ms;
 };
 
 G_DEFINE_FINAL_TYPE (QuoProgressStrip, quo_progress_strip, GTK_TYPE_BOX)
@@ -38,10 +43,16 @@ describe_work (QuoDocument *document)
   return g_strdup (quo_document_is_reading (document) ? _ ("Reading…") : _ ("Simulating…"));
 }
 
+static double
+document_progress (QuoProgressStrip *self)
+{
+  return self->document != NULL ? quo_document_progress (self->document) : 0;
+}
+
 static void
 follow_document (QuoProgressStrip *self)
 {
-  double progress = quo_document_progress (self->document);
+  double progress = document_progress (self);
 
   if (progress == 0)
     {
@@ -66,22 +77,51 @@ follow_document (QuoProgressStrip *self)
 void
 quo_progress_strip_pulse (QuoProgressStrip *self, const char *text, const char *cancel_action)
 {
-  if (quo_document_progress (self->document) > 0)
+  if (document_progress (self) > 0)
     return;
   reveal (self, text, cancel_action);
   gtk_progress_bar_pulse (GTK_PROGRESS_BAR (self->bar));
 }
 
+static gboolean
+on_tick (gpointer data)
+{
+  QuoProgressStrip *self = data;
+
+  self->elapsed_ms += QUO_WAIT_TICK_MS;
+  if (self->elapsed_ms >= QUO_WAIT_PATIENCE_MS)
+    quo_progress_strip_pulse (self, self->text, self->cancel_action);
+  return G_SOURCE_CONTINUE;
+}
+
+/* Pulses from when the work proves slow until quo_progress_strip_end_pulse(). Both strings must be
+ * static. */
+void
+quo_progress_strip_keep_pulsing (QuoProgressStrip *self,
+                                 const char *text,
+                                 const char *cancel_action)
+{
+  quo_progress_strip_end_pulse (self);
+  self->text = text;
+  self->cancel_action = cancel_action;
+  self->elapsed_ms = 0;
+  self->timer = g_timeout_add (QUO_WAIT_TICK_MS, on_tick, self);
+}
+
 void
 quo_progress_strip_end_pulse (QuoProgressStrip *self)
 {
+  g_clear_handle_id (&self->timer, g_source_remove);
   follow_document (self);
 }
 
 static void
 quo_progress_strip_finalize (GObject *object)
 {
-  g_object_unref (QUO_PROGRESS_STRIP (object)->document);
+  QuoProgressStrip *self = QUO_PROGRESS_STRIP (object);
+
+  g_clear_handle_id (&self->timer, g_source_remove);
+  g_clear_object (&self->document);
   G_OBJECT_CLASS (quo_progress_strip_parent_class)->finalize (object);
 }
 
@@ -103,17 +143,22 @@ quo_progress_strip_init (QuoProgressStrip *self)
   gtk_accessible_update_relation (GTK_ACCESSIBLE (self->bar), GTK_ACCESSIBLE_RELATION_LABELLED_BY,
                                   self->label, NULL, -1);
   self->cancel = quo_box_add (row, gtk_button_new_with_mnemonic (_ ("_Cancel")));
+  /* The button disappears when it is clicked, and the focus would land on an arbitrary control. */
+  gtk_widget_set_focus_on_click (self->cancel, FALSE);
   self->revealer = quo_box_add (GTK_WIDGET (self),
                                 g_object_new (GTK_TYPE_REVEALER, "child", row, "transition-type",
                                               GTK_REVEALER_TRANSITION_TYPE_SLIDE_UP, NULL));
 }
 
+/* @document is NULL on a page that has none. */
 GtkWidget *
 quo_progress_strip_new (QuoDocument *document)
 {
   QuoProgressStrip *self
     = g_object_new (QUO_TYPE_PROGRESS_STRIP, "orientation", GTK_ORIENTATION_VERTICAL, NULL);
 
+  if (document == NULL)
+    return GTK_WIDGET (self);
   self->document = g_object_ref (document);
   g_signal_connect_object (document, "notify::progress", G_CALLBACK (follow_document), self,
                            G_CONNECT_SWAPPED);

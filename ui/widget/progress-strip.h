@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Tells what a document is waiting for, and offers to cancel that. It takes no room otherwise. */
+/* Tells what a document or a page is waiting for, and offers to cancel that. It takes no room otherwise. */
 
 #include "document/document.h"
 
@@ -14,6 +14,9 @@ G_DECLARE_FINAL_TYPE (QuoProgressStrip, quo_progress_strip, QUO, PROGRESS_STRIP,
 
 GtkWidget *quo_progress_strip_new (QuoDocument *document);
 void quo_progress_strip_pulse (QuoProgressStrip *self, const char *text, const char *cancel_action);
+void quo_progress_strip_keep_pulsing (QuoProgressStrip *self,
+                                      const char *text,
+                                      const char *cancel_action);
 void quo_progress_strip_end_pulse (QuoProgressStrip *self);
 
 G_END_DECLS

@@ -32,3 +32,14 @@ open_gate (Fixture *fixture)
   idle_set_skips_jobs (FALSE);
   wait_until_idle (fixture->window);
 }
+
+/* Clicks Cancel when it appears in @root. The gate must be closed. */
+static inline void
+cancel_wait (Fixture *fixture, gpointer root)
+{
+  wait_until (hands_find (root, "Cancel") != NULL);
+  wait_for_layout (fixture->window);
+  hands_click (hands_find (root, "Cancel"));
+  open_gate (fixture);
+  wait_until (hands_find (root, "Cancel") == NULL);
+}

@@ -135,6 +135,7 @@ if gtk_x11_dep.found ()
     'tabs',
     'touch-up',
     'verdict-bar',
+    'waits',
     'what-if',
   ]
     program = executable (

@@ -306,17 +306,6 @@ show_why_finds_the_cause_of_a_large_run (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (quo_document_time (document), ==, 120 * QUO_SECOND);
 }
 
-/* The gate must be closed. */
-static void
-cancel_wait (Fixture *fixture)
-{
-  wait_until (hands_find (fixture->window, "Cancel") != NULL);
-  wait_for_layout (fixture->window);
-  hands_click (hands_find (fixture->window, "Cancel"));
-  open_gate (fixture);
-  wait_until (hands_find (fixture->window, "Cancel") == NULL);
-}
-
 static void
 a_slow_search_for_the_cause_can_be_cancelled (Fixture *fixture, gconstpointer data)
 {
@@ -327,9 +316,13 @@ a_slow_search_for_the_cause_can_be_cancelled (Fixture *fixture, gconstpointer da
   close_gate ();
   quo_document_request_cause (document);
   wait_until (hands_find (fixture->window, "Finding the cause…") != NULL);
-  cancel_wait (fixture);
+  cancel_wait (fixture, fixture->window);
   g_assert_null (quo_document_answer (document)->cause);
+  close_gate ();
   click_label (fixture, "Show Why");
+  cancel_wait (fixture, fixture->window);
+  g_assert_true (shows (fixture->window, "The search was cancelled."));
+  click_label (fixture, "Find Cause");
   finish (fixture);
   g_assert_nonnull (quo_document_answer (document)->cause);
 }
@@ -342,7 +335,7 @@ a_slow_search_for_tolerated_failures_can_be_cancelled (Fixture *fixture, gconstp
   finish (fixture);
   close_gate ();
   hands_click (hands_find (fixture->window, "Find the tolerated failures"));
-  cancel_wait (fixture);
+  cancel_wait (fixture, fixture->window);
   g_assert_nonnull (hands_find (fixture->window, "Find the tolerated failures"));
 }
 

@@ -114,8 +114,12 @@ set_shown (QuoRuleBar *self, GtkWidget *widget, gboolean is_shown)
 }
 
 static char *
-describe_effect (QuoRun *run, const QuoBugEffect *effect)
+describe_effect (QuoDocument *document, const QuoBugEffect *effect)
 {
+  QuoRun *run = quo_document_run (document);
+
+  if (quo_document_has_cancelled_comparison (document))
+    return g_strdup (_ ("The comparison was cancelled"));
   if (effect == NULL)
     return g_strdup (_ ("Comparing the runs…"));
   if (effect->status != QUO_BUG_HARMFUL && quo_run_status (run) == QUO_SIM_MORE)
@@ -130,7 +134,7 @@ update_row (QuoRuleBar *self, QuoRun *run, guint fault)
   const RuleRow *row = &self->rows[fault];
   const QuoBugEffect *effect = quo_document_rule_effect (quo_canvas_document (self->canvas), fault);
   const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
-  g_autofree char *status = describe_effect (run, effect);
+  g_autofree char *status = describe_effect (quo_canvas_document (self->canvas), effect);
   g_autofree char *name = quo_rule_name (declaration, fault);
   gboolean is_harmless = effect != NULL && effect->harm == NULL;
   gboolean has_example = quo_bug_has_example (declaration, fault);

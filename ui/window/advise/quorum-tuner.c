@@ -6,6 +6,7 @@
 #include "document/job.h"
 #include "widget/common/names.h"
 #include "widget/common/parts.h"
+#include "widget/progress-strip.h"
 #include "window/common/shipped.h"
 
 #include <glib/gi18n-lib.h>
@@ -31,10 +32,12 @@ struct _QuoQuorumTuner
   GtkWidget *grid;    /* every R with every W */
   GtkWidget *text;    /* what the numbers give */
   GtkWidget *rule;
+  QuoProgressStrip *progress;
 
   QuoJob *work;      /* NULL: nothing is being measured */
   GArray *measured[QUO_TUNING_REPLICAS_MAX + 1]; /* of QuoTuned, by N; or NULL */
   gboolean is_filling;
+  gboolean is_cancelled;
 };
 
 static guint measured_signal;
@@ -87,7 +90,7 @@ fill_grid (QuoQuorumTuner *self)
       {
         const QuoTuned *tuned = find (self, reads, writes);
         g_autofree char *share = tuned != NULL ? quo_tuned_stale_text (tuned, n)
-                                               : g_strdup ("…");
+                                               : g_strdup (self->is_cancelled ? "–" : "…");
         g_autofree char *name
           = g_strdup_printf (_ ("R = %u, W = %u; stale reads: %s"), reads, writes, share);
         GtkWidget *cell = gtk_button_new_with_label (share);
@@ -130,6 +133,8 @@ show_figures (QuoQuorumTuner *self)
       text = g_strdup_printf (_ ("Stale reads: %s. Read latency: %s. Write latency: %s."),
                               old, read, write);
     }
+  else if (self->is_cancelled)
+    text = g_strdup (_ ("The measurement was cancelled. Choose a quorum to start it again."));
   gtk_label_set_text (GTK_LABEL (self->text), text != NULL ? text : _ ("Measuring…"));
 }
 
@@ -147,13 +152,30 @@ measure (QuoJob *work, gpointer input, GError **error)
 }
 
 static void
+stop_measuring (QuoQuorumTuner *self)
+{
+  g_clear_pointer (&self->work, quo_job_stop);
+  quo_progress_strip_end_pulse (self->progress);
+}
+
+static void
+on_cancel (GtkWidget *widget, const char *action, GVariant *parameter)
+{
+  QuoQuorumTuner *self = QUO_QUORUM_TUNER (widget);
+
+  stop_measuring (self);
+  self->is_cancelled = TRUE;
+  show_figures (self);
+}
+
+static void
 on_measured (gpointer result, const GError *error, gpointer user_data)
 {
   QuoQuorumTuner *self = user_data;
   GArray *all = result;
   guint n = 0;
 
-  g_clear_pointer (&self->work, quo_job_stop);
+  stop_measuring (self);
   if (all == NULL)
     {
       gtk_label_set_text (GTK_LABEL (self->text),
@@ -177,18 +199,20 @@ on_changed (QuoQuorumTuner *self)
   self->is_filling = TRUE;
   for (guint i = R; i <= W; i++)
     gtk_spin_button_set_range (GTK_SPIN_BUTTON (self->spins[i]), 1, n);
-  self->is_filling = FALSE;
+  self->is_filling = self->is_cancelled = FALSE;
+  stop_measuring (self);
   show_figures (self);
   if (self->measured[n] != NULL)
     {
       g_signal_emit (self, measured_signal, 0);
       return;
     }
-  g_clear_pointer (&self->work, quo_job_stop);
   /* Measuring is costly, so it waits until the tuner is visible. */
-  if (gtk_widget_get_mapped (GTK_WIDGET (self)))
-    self->work = quo_job_start (measure, GUINT_TO_POINTER (n), NULL,
-                                (GDestroyNotify) g_array_unref, on_measured, self);
+  if (!gtk_widget_get_mapped (GTK_WIDGET (self)))
+    return;
+  self->work = quo_job_start (measure, GUINT_TO_POINTER (n), NULL, (GDestroyNotify) g_array_unref,
+                              on_measured, self);
+  quo_progress_strip_keep_pulsing (self->progress, _ ("Simulating…"), "tuner.cancel");
 }
 
 static void
@@ -217,6 +241,7 @@ quo_quorum_tuner_class_init (QuoQuorumTunerClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = quo_quorum_tuner_dispose;
   widget_class->map = quo_quorum_tuner_map;
+  gtk_widget_class_install_action (widget_class, "tuner.cancel", NULL, on_cancel);
   measured_signal
     = g_signal_new ("measured", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0,
                     NULL, NULL, NULL, G_TYPE_NONE, 0);
@@ -265,6 +290,7 @@ quo_quorum_tuner_init (QuoQuorumTuner *self)
   gtk_widget_set_valign (rows, GTK_ALIGN_CENTER);
   self->text = quo_box_add (self->box, quo_paragraph_new (NULL, "strong"));
   self->rule = quo_box_add (self->box, quo_paragraph_new (NULL, "muted"));
+  self->progress = QUO_PROGRESS_STRIP (quo_box_add (self->box, quo_progress_strip_new (NULL)));
   self->is_filling = FALSE;
 }
 

@@ -10,6 +10,7 @@
 #include "widget/common/names.h"
 #include "widget/common/parts.h"
 #include "widget/common/text-size.h"
+#include "widget/progress-strip.h"
 #include "window/advise/pattern-card.h"
 #include "window/advise/workload-panel.h"
 #include "window/common/shipped.h"
@@ -70,6 +71,7 @@ struct _QuoSpectrumPage
   GtkWidget *main;     /* scrolls the drawing */
   QuoDrawing *drawing;
   GtkWidget *problem;
+  QuoProgressStrip *progress;
 
   QuoScenario *scenario; /* that is open, or NULL */
   QuoScene *picture;
@@ -81,6 +83,7 @@ struct _QuoSpectrumPage
   double width;          /* that the drawing is made for, px */
   QuoThemeKind theme;
   gboolean is_filling;
+  gboolean is_cancelled; /* the spectrum may hold part of a batch, so it is not drawn again */
 };
 
 enum
@@ -250,6 +253,7 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
       if (error != NULL)
         gtk_label_set_text (GTK_LABEL (self->problem), error->message);
       gtk_label_set_text (GTK_LABEL (self->status), "");
+      quo_progress_strip_end_pulse (self->progress);
       return;
     }
   if (output->theme == self->theme)
@@ -257,6 +261,7 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
   else
     quo_drawing_set_scene (self->drawing, output->scene);
   gtk_widget_set_opacity (GTK_WIDGET (self->drawing), 1);
+  gtk_widget_set_visible (self->heads, TRUE);
   g_clear_pointer (&self->picture, quo_scene_unref);
   self->picture = g_steal_pointer (&output->picture);
   for (guint p = 0; p < QUO_N_PATTERNS; p++)
@@ -268,7 +273,9 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
   if (is_done && quo_scene_get_width (output->scene) != self->shared->width)
     go_on (self, 0);
   output_free (output);
-  if (!is_done)
+  if (is_done)
+    quo_progress_strip_end_pulse (self->progress);
+  else
     self->timer = quo_pending_add_timeout (self->n_seeds == 1 ? PAINT_MS : 0, measure_more, self);
   if (has_more)
     say (self, is_done);
@@ -298,8 +305,10 @@ on_timer (gpointer data)
   g_clear_pointer (&self->shared, shared_unref);
   self->shared = g_atomic_rc_box_new0 (Shared);
   tell_width (self);
-  self->n_seeds = 0;
+  self->is_cancelled = FALSE;
+  gtk_widget_set_visible (self->problem, FALSE);
   self->begun_at = g_get_monotonic_time ();
+  quo_progress_strip_keep_pulsing (self->progress, _ ("Simulating…"), "spectrum.cancel");
   say (self, FALSE);
   go_on (self, 1);
   return G_SOURCE_REMOVE;
@@ -313,9 +322,35 @@ begin (QuoSpectrumPage *self, guint patience)
     return;
   /* Otherwise its result would be taken for the new figures. */
   g_clear_pointer (&self->work, quo_job_stop);
+  self->n_seeds = 0;
   gtk_widget_set_opacity (GTK_WIDGET (self->drawing), 0.4);
   g_clear_handle_id (&self->timer, g_source_remove);
   self->timer = quo_pending_add_timeout (patience, on_timer, self);
+}
+
+/* The figures of this workload stay, but not those of the previous one. */
+static void
+on_cancel (GtkWidget *widget, const char *action, GVariant *parameter)
+{
+  QuoSpectrumPage *self = QUO_SPECTRUM_PAGE (widget);
+  g_autofree char *text = g_strdup_printf (
+    ngettext ("Cancelled after %u seed", "Cancelled after %u seeds", self->n_seeds), self->n_seeds);
+
+  if (!quo_spectrum_page_is_measuring (self))
+    return;
+  g_clear_pointer (&self->work, quo_job_stop);
+  g_clear_handle_id (&self->timer, g_source_remove);
+  self->is_cancelled = TRUE;
+  quo_progress_strip_end_pulse (self->progress);
+  gtk_label_set_text (GTK_LABEL (self->status), text);
+  if (self->n_seeds > 0)
+    return;
+  g_clear_pointer (&self->picture, quo_scene_unref);
+  quo_drawing_set_scene (self->drawing, NULL);
+  gtk_widget_set_visible (self->heads, FALSE);
+  gtk_label_set_text (GTK_LABEL (self->problem),
+                      _ ("The measurement was cancelled. Change the workload to start it again."));
+  gtk_widget_set_visible (self->problem, TRUE);
 }
 
 static void
@@ -397,7 +432,7 @@ follow_width (GtkWidget *widget)
   QuoSpectrumPage *self = QUO_SPECTRUM_PAGE (widget);
   double width = drawing_width (self);
 
-  if (gtk_widget_get_width (self->main) <= 0 || width == self->width)
+  if (gtk_widget_get_width (self->main) <= 0 || width == self->width || self->is_cancelled)
     return;
   self->width = width;
   place_heads (self);
@@ -433,6 +468,7 @@ quo_spectrum_page_class_init (QuoSpectrumPageClass *klass)
   signals[MEASURED]
     = g_signal_new ("measured", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL,
                     NULL, NULL, G_TYPE_NONE, 0);
+  gtk_widget_class_install_action (widget_class, "spectrum.cancel", NULL, on_cancel);
   gtk_widget_class_set_layout_manager_type (widget_class, GTK_TYPE_BIN_LAYOUT);
   gtk_widget_class_set_css_name (widget_class, "spectrumpage");
 }
@@ -496,6 +532,7 @@ quo_spectrum_page_init (QuoSpectrumPage *self)
   self->main = gtk_scrolled_window_new ();
   quo_box_add (content, make_heads (self));
   quo_box_add (content, self->main);
+  self->progress = QUO_PROGRESS_STRIP (quo_box_add (content, quo_progress_strip_new (NULL)));
   gtk_widget_set_hexpand (self->main, TRUE);
   gtk_widget_set_vexpand (self->main, TRUE);
   self->drawing = QUO_DRAWING (quo_drawing_new (_ ("What consistency costs")));

@@ -68,6 +68,8 @@ show_cause (QuoCauseBlock *self, const QuoAnswer *answer)
 
       text = has_programs ? _ ("Finding the cause runs your program several more times.")
                           : _ ("Finding the cause repeats this large run several times.");
+      if (!has_programs && quo_document_has_cancelled_investigation (self->document))
+        text = _ ("The search was cancelled.");
       request = has_programs ? rerun : find;
     }
   else if (text == NULL && is_harmful && quo_document_is_investigating (self->document))

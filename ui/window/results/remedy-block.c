@@ -112,7 +112,8 @@ add_row (QuoRemedyBlock *self, int row, const char *name, RemedyMeasure measure)
     return FALSE;
 
   gboolean is_known = after != NULL && after->depth >= QUO_DEPTH_RECOVERY;
-  RemedyCell then = is_known ? measure (after) : (RemedyCell){ g_strdup ("…"), NAN };
+  const char *blank = remedied != NULL ? "…" : "–";
+  RemedyCell then = is_known ? measure (after) : (RemedyCell){ g_strdup (blank), NAN };
 
   add_cell (self, 0, row, name, NULL);
   add_cell (self, 1, row, now.text, NULL);

@@ -274,6 +274,17 @@ on_close (QuoRunPage *self)
     quo_run_page_set_companion (self, NULL);
 }
 
+/* Algorithm has nothing to show without its step. */
+static void
+on_step_cancelled (QuoRunPage *self, QuoCanvas *canvas)
+{
+  QuoPane *pane = canvas == quo_pane_canvas (self->left) ? self->left : self->right;
+
+  quo_run_page_set_algorithm (self, FALSE);
+  if (g_strcmp0 (quo_pane_view (pane), "algorithm") == 0)
+    quo_pane_set_view (pane, "sequence");
+}
+
 static void
 on_show_beside (GSimpleAction *action, GVariant *view, gpointer self)
 {
@@ -357,6 +368,10 @@ quo_run_page_init_tabs (QuoRunPage *self)
   gtk_widget_insert_action_group (GTK_WIDGET (self->left), "tabs", G_ACTION_GROUP (actions));
   g_signal_connect_swapped (self->left, "notify::view", G_CALLBACK (on_main_view), self);
   g_signal_connect_swapped (self->right, "notify::view", G_CALLBACK (on_side_view), self);
+  g_signal_connect_swapped (quo_pane_canvas (self->left), "cancelled",
+                            G_CALLBACK (on_step_cancelled), self);
+  g_signal_connect_swapped (quo_pane_canvas (self->right), "cancelled",
+                            G_CALLBACK (on_step_cancelled), self);
   g_signal_connect_swapped (self->document, "notify::run", G_CALLBACK (on_run), self);
   g_signal_connect_swapped (self->runs, "comparing", G_CALLBACK (on_comparing), self);
   g_signal_connect_swapped (self->runs, "compared", G_CALLBACK (on_compared), self);
