@@ -150,7 +150,7 @@ name_action (QuoScenario *self, const QuoJson *action)
 
   /* Translators: an action of a script and its time, as in ““crash A” at 20 ms”. */
   return is_random ? g_strdup_printf (_ ("“%s”"), text)
-                   : g_strdup_printf (_ ("“%s” at %s"), text, when);
+                   : g_strdup_printf (C_ ("time", "“%s” at %s"), text, when);
 }
 
 /* Whether action @nth of @given now precedes an earlier one of the same time. */
@@ -178,10 +178,10 @@ reject_change (QuoScenario *self, const QuoJson *given, const guint *places)
 
       g_autofree char *name = name_action (self, quo_json_nth (given, i));
 
-      return g_strdup_printf (is_missing
-                                ? _ ("The given action %s was changed or removed.")
-                                : _ ("The given action %s was put before another of that time."),
-                              name);
+      return g_strdup_printf (
+        is_missing ? _ ("The given action %s was changed or removed.")
+                   : _ ("The given action %s was put before another action at the same time."),
+        name);
     }
   return NULL;
 }

@@ -561,7 +561,7 @@ static const QuoKey log_keys[] = {
   { "node", &log_node_form, REQ, N_("position of the node, starting at 0") },
   { "step", &log_step_form, REQ, N_("number of the node's step, starting at 0") },
   { "stdout", &output_form, OPT,
-    N_("standard output of the step, if it contains an error message or a line that is no message") },
+    N_("standard output of the step, if it contains an error message or a line that is not a message") },
   { "stderr", &output_form, OPT, N_("standard error of the step") },
   { NULL }
 };

@@ -146,7 +146,7 @@ def spelling_and_order_of_other_times_do_not_matter():
     exercise = load(CLUSTER)
     exercise['script'][1]['at'] = exercise['script'][0]['at']
     answer = {**exercise, 'script': exercise['script'][::-1]}
-    contains(reason(save(exercise, 'own.json'), answer), 'before another of that time')
+    contains(reason(save(exercise, 'own.json'), answer), 'before another action at the same time')
 
 
 def additions_follow_the_rules():
