@@ -39,6 +39,7 @@ sim_lib = static_library (
   'node/row-cache.c',
   'node/session-floor.c',
   'node/step.c',
+  'node/vector-text.c',
   'node/void-note.c',
   'pending-events.c',
   'pool.c',
