@@ -2,6 +2,7 @@
 
 /* The verdict bar and the experiments behind it, with the real pointer and keyboard. */
 
+#include "diagram/pages/registry.h"
 #include "document/edit-review.h"
 #include "document/investigation.h"
 #include "document/preview.h"
@@ -352,10 +353,16 @@ a_cancelled_run_says_so_in_an_export (Fixture *fixture, gconstpointer data)
   g_assert_false (quo_player_is_playing (quo_window_player (fixture->window)));
   g_assert_cmpstr (quo_sentence_bar_text (part ("text")), !=, "");
 
+  /* Figure is an excerpt, so it fits however far the run has come. */
   QuoExportRequest request = { .run = quo_document_run (document),
+                               .view = quo_diagram_class_find ("figure"),
                                .picture = { .is_whole = TRUE },
                                .options = { .format = QUO_EXPORT_SVG, .scale = 1 } };
-  g_autoptr (QuoExportResult) result = quo_export (&request, NULL);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (QuoExportResult) result = quo_export (&request, &error);
+
+  g_assert_no_error (error);
+
   gsize length = 0;
   const char *svg = g_bytes_get_data (result->bytes, &length);
 
