@@ -7,7 +7,6 @@
 #include "explore/goals.h"
 #include "explore/parallel.h"
 #include "explore/sameness.h"
-#include "scenario/facts.h"
 #include "scenario/program.h"
 #include "run/run.h"
 
@@ -89,8 +88,6 @@ make_trial (guint                nth,
   self->seed = plan->first_seed + index % plan->n_seeds;
   self->samples = g_new (QuoSamples *, work->n_measures);
   scenario = quo_scenario_with_seed (plan->scenarios[self->scenario], self->seed);
-  /* Otherwise they would excuse an anomaly for the scenario's own seed alone. */
-  quo_scenario_skip_facts (scenario);
   goals = get_goals (work, self->scenario);
   if (plan->model != NULL)
     {

@@ -6,8 +6,6 @@
  * the scenario has those inputs. A new or rewritten fact describes the current run.
  */
 
-#include "scenario/facts.h"
-
 #include "scenario/reader/reader-private.h"
 
 /* Returns NULL if the expectation is not a fact. */
@@ -111,19 +109,6 @@ quo_facts_keep_scripted (QuoScenario *self, QuoScenario *original)
       if (fact != NULL && fact->written_for == original->inputs_hash
           && (fact->kind != QUO_EXPECT_COUNT || fact->event != QUO_EVENT_ACTION))
         fact->written_for = self->inputs_hash;
-    }
-}
-
-/* Makes every fact of @self, which is not shared yet, describe another run. */
-void
-quo_scenario_skip_facts (QuoScenario *self)
-{
-  for (guint i = 0; i < n_expectations (self); i++)
-    {
-      QuoExpectation *fact = get_fact (self, i);
-
-      if (fact != NULL)
-        fact->written_for = ~self->inputs_hash;
     }
 }
 

@@ -113,17 +113,6 @@ def an_expected_anomaly_does_not_fail():
         cli(*words, name, FLAG)
 
 
-def a_fact_excuses_no_seed():
-    name = write_variant('fact.json', LOST,
-                         expect=[{'model': 'linearizable', 'verdict': 'violated', 'scope': 'seed'}])
-    cli('run', name, FLAG)
-    with_fact, without = (
-        cli('sweep', each, '--seeds', '1..3', FLAG, '-f', 'json', status=3).json['anomalies']
-        for each in (name, write_variant('plain.json', LOST, expect=[])))
-    same(with_fact, without)
-    same(with_fact['runs'][0]['seed'], 1)
-
-
 def a_search_finds_a_kind_of_harm():
     for name, kind, n_faults in (('two-phase-commit', 'in-doubt', 1), (LOST, 'lost-write', 2),
                                  ('two-phase-commit', 'was-in-doubt', 1),
@@ -180,6 +169,6 @@ sys.exit(run_claims('/app/anomalies', [
     a_sweep_names_its_anomalies, a_lenient_sweep_does_not_test_recovery,
     a_sweep_counts_each_setting_and_seed, parts_keep_their_anomalies,
     parts_without_the_test_do_not_pass_it, junit_fails_unless_it_is_lenient,
-    an_expected_anomaly_does_not_fail, a_fact_excuses_no_seed, a_search_finds_a_kind_of_harm,
+    an_expected_anomaly_does_not_fail, a_search_finds_a_kind_of_harm,
     a_search_refuses_what_it_cannot_find, a_search_mentions_the_anomaly_of_its_scenario,
     all_commands_report_the_same_harm]))
