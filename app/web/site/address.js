@@ -25,11 +25,13 @@ function makeAddress() {
   return location.href.split('#')[0] + (link ? `#${link}` : '');
 }
 
+/** It also marks the entry. Doing so earlier would make the browser work on a huge link again. */
 function updateAddress() {
-  if (addressTimer !== 0 || link === null || location.hash.slice(1) === link) {
+  const isCurrent = location.hash.slice(1) === link && history.state === entry;
+  if (addressTimer !== 0 || link === null || isCurrent) {
     return;
   }
-  history.replaceState(history.state, '', makeAddress());
+  history.replaceState(entry, '', makeAddress());
   addressTimer = setTimeout(() => {
     addressTimer = 0;
     updateAddress();
@@ -114,7 +116,6 @@ function openAddress() {
   const kept = left?.entry === history.state ? left : {link: location.hash.slice(1)};
   link = typing = null;
   entry = history.state ?? Math.random();
-  history.replaceState(entry, '');
   connection.open(kept.link, kept.typing ? [{do: 'activate', ...kept.typing}] : []);
 }
 
