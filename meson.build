@@ -2,7 +2,7 @@
 project (
   'quorate',
   'c',
-  version: '0.8.0',
+  version: '0.9.0',
   license: 'LGPL-2.1-or-later',
   meson_version: '>= 1.0',
   default_options: [

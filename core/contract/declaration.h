@@ -288,7 +288,7 @@ typedef struct
 } QuoInvariantSpec;
 
 /* A built-in limit on what a node stores or queues. A node that reaches it calls
- * quo_node_reach_cap (), and the run gets a warning. data/help/reference/limits.md lists them. */
+ * quo_node_reach_cap (), and the run gets a warning. The page protocol-limits.md lists them. */
 typedef struct
 {
   const char *id;     /* "open-sagas" */
