@@ -527,13 +527,14 @@ probe (QuoDecoder *decoder, const char *bytes, gsize length, gsize look_ahead)
   if (format != NULL)
     {
       gsize n_blanked = ignores_preamble (format) ? start : 0;
+      /* A probe may have matched a comment of an exercise, or a mistake in it. The format's own reader
+       * is tried first, because it takes a fraction of the time of looking for an exercise. */
+      gboolean may_be_typed = is_short && format->probe != QUO_PROBE_KEYS
+                              && !can_read (format, name, &subjects[QUO_PROBE_BYTES], n_blanked);
 
-      /* A probe may have matched a comment of an exercise, or a mistake in it. */
-      if (is_exercise (format, name, &subjects[QUO_PROBE_BYTES], text, n_blanked))
+      if (may_be_typed && is_exercise (format, name, &subjects[QUO_PROBE_BYTES], text, n_blanked))
         return &exercise;
-      if (is_short && format->probe != QUO_PROBE_KEYS
-          && quo_classroom_fits (text, length, QUO_CLASSROOM_FIT_START)
-          && !can_read (format, name, &subjects[QUO_PROBE_BYTES], n_blanked))
+      if (may_be_typed && quo_classroom_fits (text, length, QUO_CLASSROOM_FIT_START))
         return &classroom;
       quo_decoder_blank (decoder, n_blanked);
       return format;
