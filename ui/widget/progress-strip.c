@@ -138,6 +138,8 @@ quo_progress_strip_init (QuoProgressStrip *self)
 
   gtk_widget_add_css_class (row, "strip");
   self->label = quo_box_add (row, gtk_label_new (_ ("Simulating…")));
+  /* The strip must not widen the window, which even a hidden one would do. */
+  gtk_label_set_ellipsize (GTK_LABEL (self->label), PANGO_ELLIPSIZE_END);
   self->bar = quo_box_add (row, g_object_new (GTK_TYPE_PROGRESS_BAR, "hexpand", TRUE, "valign",
                                               GTK_ALIGN_CENTER, NULL));
   gtk_accessible_update_relation (GTK_ACCESSIBLE (self->bar), GTK_ACCESSIBLE_RELATION_LABELLED_BY,
