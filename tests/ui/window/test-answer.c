@@ -52,6 +52,13 @@ assert_agrees (GtkWidget *bar, const char *json)
                                0, NULL, NULL, &output, &warnings, NULL, NULL));
   g_unlink (path);
 
+  /* An empty page says how to begin instead. */
+  if (g_str_has_prefix (output, "Inconclusive: Nothing happens, because the script is empty"))
+    {
+      g_assert_true (g_str_has_prefix (title_of (bar), "Try this: "));
+      return;
+    }
+
   /* The bar leaves out "Passed". The headline ends where the first fact begins. */
   gboolean has_passed = g_str_has_prefix (output, "Passed: ");
   g_auto (GStrv) parts
