@@ -94,6 +94,22 @@ def a_reload_keeps_the_last_character():
         tap.same(reference.decode(page.address()).strip(), 'P1: W(x)17')
 
 
+def a_reload_that_overtakes_the_address_keeps_the_edit():
+    """A busy Chromium then reloads the former address, and has lost the entry's state."""
+    with visit() as page:
+        page.load('exercise')
+        page.tap(page.middle('document.querySelector("textarea")'))
+        page.keys('Control+a')
+        page.ask('Input.insertText', text='P1: W(x)1')
+        page.until('location.hash !== "#exercise" && addressTimer === 0')
+        page.value('history.replaceState(null, "", "#exercise")')
+        page.reload()
+        tap.same(page.value('document.querySelector("textarea").value').strip(), 'P1: W(x)1')
+
+        page.value('location.hash = "exercise"')
+        page.until('document.querySelector("textarea").value.includes("P2:")')
+
+
 def back_keeps_the_field_that_was_being_typed():
     with visit() as page:
         page.load('start/gossip')
@@ -233,6 +249,7 @@ CLAIMS = [*((claim, device) for device in DEVICES
           copy_link_fills_the_clipboard, a_refused_link_is_shown_selected,
           *((copy_link_has_the_field_that_is_being_typed, width) for width in (PHONE[0], 1024)),
           an_exercise_beyond_the_limit_is_not_copied, a_reload_keeps_the_last_character,
+          a_reload_that_overtakes_the_address_keeps_the_edit,
           back_keeps_the_field_that_was_being_typed, a_reload_keeps_the_suggestions,
           a_shared_exercise_keeps_its_answer_hidden, an_exercise_is_downloaded_with_its_question,
           *((a_file_opens_however_it_was_saved, saving) for saving in SAVINGS),

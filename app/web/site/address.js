@@ -14,6 +14,8 @@ const STORAGE_KEY = 'quorate:left';
 /** @type {string | null} the fragment that the address should have */
 let link = null;
 let addressTimer = 0;
+/** The fragment that the address had before its latest change. */
+let formerHash = '';
 /** Identifies the entry of the browser's history that is open. */
 let entry = 0;
 /** @type {{id: string, value: string, isSent: boolean} | null} text that the link lacks so far */
@@ -31,6 +33,7 @@ function updateAddress() {
   if (addressTimer !== 0 || link === null || isCurrent) {
     return;
   }
+  formerHash = location.hash;
   history.replaceState(entry, '', makeAddress());
   addressTimer = setTimeout(() => {
     addressTimer = 0;
@@ -108,19 +111,24 @@ function exchangeLeft(left) {
 }
 
 function leave() {
-  return exchangeLeft(link === null ? null : {entry, link, typing});
+  return exchangeLeft(link === null ? null : {entry, link, typing, formerHash});
 }
 
-function openAddress() {
+/** @param {boolean} isReload */
+function openAddress(isReload) {
   const left = leave();
-  const kept = left?.entry === history.state ? left : {link: location.hash.slice(1)};
+  // A reload that overtakes a change of the address gets the former one, without the entry's mark.
+  const hasOvertaken = isReload && history.state === null && left?.formerHash === location.hash;
+  const isReturn = hasOvertaken || left?.entry === history.state;
+  const kept = isReturn ? left : {link: location.hash.slice(1)};
   link = typing = null;
   entry = history.state ?? Math.random();
   connection.open(kept.link, kept.typing ? [{do: 'activate', ...kept.typing}] : []);
 }
 
 function listenToAddress() {
-  addEventListener('hashchange', openAddress);
+  const [load] = performance.getEntriesByType('navigation');
+  addEventListener('hashchange', () => openAddress(false));
   addEventListener('pagehide', leave);
-  openAddress();
+  openAddress(/** @type {PerformanceNavigationTiming | undefined} */ (load)?.type === 'reload');
 }
