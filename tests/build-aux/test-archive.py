@@ -140,7 +140,8 @@ def lists_licences_and_sources():
 def gives_the_recorded_digests():
     lines = (TESTS / 'data/scenario-digests.txt').read_text().splitlines()
     expected = dict(line.split() for line in lines)
-    output = cli('run', '--format', 'json', '--events', 'none', *expected)
+    # The exercises start unsolved.
+    output = cli('run', '--format', 'json', '--events', 'none', *expected, status=3)
     assert expected
     tap.same([name for name, digest in expected.items() if digest not in output], [])
 

@@ -4,7 +4,7 @@
 import resource
 
 import wine
-from commands import recorded_digests
+from commands import UNSOLVED, recorded_digests
 
 RATIO_MAX = 3
 
@@ -15,7 +15,8 @@ def measure(run, *command, **variables):
         return usage.ru_utime + usage.ru_stime
 
     before = used()
-    run(*command, 'run', '--format=json', '--events=none', *recorded_digests(), **variables)
+    run(*command, 'run', '--format=json', '--events=none', *recorded_digests(), status=UNSOLVED,
+        **variables)
     return used() - before
 
 

@@ -19,6 +19,8 @@ JAPANESE_FONT = Path('/usr/share/fonts/opentype/ipafont-gothic/ipagp.ttf')
 
 # The root mean square of the difference between two blurred pictures, as a share of white.
 DIFFERENCE_MAX = 0.02
+# The exit status for all bundled scenarios, whose exercises start unsolved.
+UNSOLVED = 3
 
 
 def recorded_digests():
@@ -28,7 +30,7 @@ def recorded_digests():
 
 def every_bundled_digest_is_the_recorded_one():
     expected = recorded_digests()
-    output = cli('run', '--format=json', '--events=none', *expected)
+    output = cli('run', '--format=json', '--events=none', *expected, status=UNSOLVED)
     print(f'# {len(expected)} digests')
     assert expected
     tap.same([name for name, digest in expected.items() if digest not in output], [])

@@ -67,15 +67,16 @@ def cli(*arguments, folder=INSTALLED, **options):
     return text
 
 
-def run_in_console(*command, **variables):
+def run_in_console(*command, status=0, **variables):
     """Runs a command without LANG, as Windows does, and discards its output."""
     controller, terminal = os.openpty()
     without_lang = environment(**variables)
     del without_lang['LANG']
     try:
-        subprocess.run(['wine', *command], stdin=terminal, stdout=subprocess.DEVNULL,
-                       stderr=subprocess.DEVNULL, cwd=DOCUMENTS, timeout=120, check=True,
-                       env={'LC_CTYPE': 'C.UTF-8', **without_lang})
+        code = subprocess.call(['wine', *command], stdin=terminal, stdout=subprocess.DEVNULL,
+                               stderr=subprocess.DEVNULL, cwd=DOCUMENTS, timeout=120,
+                               env={'LC_CTYPE': 'C.UTF-8', **without_lang})
+        assert code == status, f'exit status {code}'
     finally:
         os.close(terminal)
         os.close(controller)
