@@ -146,6 +146,7 @@ quo_history_sort_by_time (QuoHistory *self)
 
   assign_ranks (sorted, events, position_of);
   g_clear_pointer (&sorted->lists->origins, g_array_unref);
+  g_assert (sorted->operations.n == n);
   sorted->lists->origins = copy_origins (self, sorted, order);
 
   return sorted;
