@@ -73,10 +73,13 @@ add_message (QuoDigest *digest, QuoTrace *trace, const QuoEvent *send)
 static void
 add_links (QuoDigest *digest, QuoTrace *trace, const QuoEvent *change)
 {
-  g_autofree gint64 *groups = change->n_rows > 0 ? quo_event_rows (change) : NULL;
-
   quo_digest_add_u64 (digest, change->what);
   add_values (digest, trace, NULL, change->values, change->n_values);
+  if (change->n_rows == 0)
+    return;
+
+  g_autofree gint64 *groups = quo_event_rows (change);
+
   add_values (digest, trace, NULL, groups, MIN (change->n_rows, quo_trace_n_nodes (trace)));
 }
 

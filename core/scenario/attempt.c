@@ -110,7 +110,7 @@ static guint *
 match_given (const QuoJson *given, const QuoJson *script, gboolean may_move)
 {
   g_autofree gboolean *is_used = g_new0 (gboolean, quo_json_length (script) + 1);
-  guint *places = g_new (guint, quo_json_length (given) + 1);
+  guint *places = g_new0 (guint, quo_json_length (given) + 1);
 
   for (guint i = 0; i < quo_json_length (given); i++)
     {

@@ -46,7 +46,7 @@ add_value (QuoDigest *digest, const QuoJson *value, const char *const *left_out,
     {
       const QuoJson *child = quo_json_nth (value, order[i]);
       const char *key = is_object ? quo_json_key (value, order[i]) : NULL;
-      gboolean is_nodes = is_root && strcmp (key, "nodes") == 0;
+      gboolean is_nodes = is_root && g_strcmp0 (key, "nodes") == 0;
 
       if (key != NULL && left_out != NULL && g_strv_contains (left_out, key))
         continue;

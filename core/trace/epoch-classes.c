@@ -177,6 +177,8 @@ find_taken (const EpochVertex *vertex)
 static guint
 find_usual_class (const QuoEpochClasses *self, gint64 epoch)
 {
+  g_assert (self->n_classes > 0);
+
   return (guint) ((epoch - 1) % self->n_classes);
 }
 

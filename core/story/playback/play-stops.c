@@ -47,6 +47,9 @@ add_pause (QuoPlayStops *self, QuoRun *run, const QuoRunMoment *caption)
 static void
 add_step (QuoPlayStops *self, QuoRun *run, const QuoRunStep *step)
 {
+  /* Only a headline has neither, and playback requests none. */
+  g_assert (step->moment != NULL || step->caption != NULL);
+
   const QuoRunMoment caption = { .time = step->moment != NULL ? step->moment->time : step->time,
                                  .priority = QUO_MOMENT_TURN,
                                  .text = step->text,
