@@ -57,6 +57,8 @@ follow_document (QuoProgressStrip *self)
   if (progress == 0)
     {
       gtk_revealer_set_reveal_child (GTK_REVEALER (self->revealer), FALSE);
+      /* Until it gets a fraction, a bar that has pulsed asks for frames even while it is hidden. */
+      gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->bar), 0);
       return;
     }
 

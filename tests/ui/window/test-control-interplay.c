@@ -4,6 +4,7 @@
 
 #include "canvas/menus/thing-menu.h"
 #include "common/empty-scenario.h"
+#include "widget/progress-strip.h"
 
 #include <string.h>
 
@@ -223,6 +224,19 @@ idle_window_asks_for_no_frames (Fixture *fixture, gconstpointer data)
 }
 
 static void
+window_rests_after_a_long_wait (Fixture *fixture, gconstpointer data)
+{
+  QuoProgressStrip *strip = QUO_PROGRESS_STRIP (
+    find_widget (GTK_WIDGET (quo_window_page (fixture->window)), QUO_TYPE_PROGRESS_STRIP));
+
+  wait_until_idle (fixture->window);
+  quo_progress_strip_pulse (strip, "Waiting…", "win.cancel");
+  wait_until (shows (strip, "Waiting…"));
+  quo_progress_strip_end_pulse (strip);
+  wait_until (is_resting (fixture));
+}
+
+static void
 node_offers_only_operations_of_its_protocol (Fixture *fixture, gconstpointer data)
 {
   g_autoptr (QuoScenario) election
@@ -258,6 +272,7 @@ main (int argc, char **argv)
     { "last-view-used-is-the-active-one", last_view_used_is_the_active_one, FULL_ONLY },
     { "menu-of-several-nodes-names-them", menu_of_several_nodes_names_them, FULL_ONLY },
     { "idle-window-asks-for-no-frames", idle_window_asks_for_no_frames },
+    { "window-rests-after-a-long-wait", window_rests_after_a_long_wait },
     { "node-offers-only-operations-of-its-protocol",
       node_offers_only_operations_of_its_protocol },
     { "window-closes-with-an-open-menu", window_closes_with_an_open_menu },

@@ -41,7 +41,11 @@ void
 quo_export_dialog_end_job (QuoExportDialog *self, QuoJob **slot)
 {
   if (*slot != NULL)
-    gtk_widget_set_visible (GTK_WIDGET (self->progress), FALSE);
+    {
+      gtk_widget_set_visible (GTK_WIDGET (self->progress), FALSE);
+      /* This ends its pulse, which would go on asking for frames. */
+      gtk_progress_bar_set_fraction (self->progress, 0);
+    }
   g_clear_pointer (slot, quo_job_stop);
 }
 

@@ -74,6 +74,9 @@ update (QuoSearchPanel *self)
   if (!is_running && gtk_widget_is_focus (self->stop_button))
     gtk_widget_grab_focus (self->pressed);
   gtk_widget_set_visible (self->bar, is_running);
+  /* This ends its pulse, which would go on asking for frames. */
+  if (!is_running)
+    gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->bar), 0);
   gtk_widget_set_visible (self->stop_button, is_running);
   gtk_widget_set_visible (self->status, is_running || self->result != NULL);
   gtk_widget_set_visible (self->open_button, self->result != NULL && self->result->json != NULL);
