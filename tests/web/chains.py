@@ -104,7 +104,7 @@ CARDS = dict(zip(CHAINS, ['Sequence diagram', 'Raft state transitions', 'Vector 
 def a_chain_leads_to_its_lesson(name, device):
     with visit_with(device) as page:
         page.load(motion='reduce' if page.touch else 'no-preference')
-        page.choose(CARDS[name])
+        page.start_with(page.control(CARDS[name]))
         assert page.address().endswith(f'#start/{name}')
         CHAINS[name](page)
         page.follow('#offers a')
@@ -114,7 +114,7 @@ def a_chain_leads_to_its_lesson(name, device):
 def a_finger_follows_a_chain_on_a_phone(name):
     with visit(size=PHONE, touch=True) as page:
         page.load()
-        page.choose(CARDS[name])
+        page.start_with(page.control(CARDS[name]))
         CHAINS[name](page)
         assert page.has('Open Lesson')
 

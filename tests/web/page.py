@@ -197,6 +197,12 @@ class Page(Browser):
         for label in labels:
             self.tap(self.middle(self.control(label)), settles=settles)
 
+    def start_with(self, element):
+        """Taps a link of the start screen. A busy browser follows it only some frames later."""
+        self.tap(self.middle(element), settles=False)
+        self.until('document.body.dataset.screen === "run"')
+        self.settle()
+
     def command(self, label):
         """A small screen has the file commands in a menu."""
         self.choose(*[] if self.has(label) else ['Main Menu'], label)

@@ -123,7 +123,7 @@ def a_long_exercise_keeps_the_size_of_its_text():
 def an_empty_page_is_filled_on_a_phone():
     with visit(size=PHONE, touch=True) as page:
         page.load()
-        page.tap(page.middle('document.querySelector("a[href$=\'empty/gossip\']")'))
+        page.start_with('document.querySelector("a[href$=\'empty/gossip\']")')
         assert 'Touch and hold a node' in page.text('.suggestion'), page.text('#sentences')
         page.open_menu(page.drawn('A')[0])
         page.choose('Update…', 'Add')
