@@ -153,7 +153,8 @@ the_step_of_the_algorithm (Fixture *fixture, gconstpointer data)
   QuoPane *pane = quo_run_page_pane (quo_window_page (fixture->window), 1);
 
   open_text (fixture, large);
-  quo_document_set_time (fixture->document, 200 * QUO_SECOND);
+  /* A much later step can take minutes here, where the allocator overwrites all freed memory. */
+  quo_document_set_time (fixture->document, 20 * QUO_SECOND);
   close_gate ();
   quo_run_page_show_algorithm (quo_window_page (fixture->window));
   cancel_work (fixture, "Finding the step…");
