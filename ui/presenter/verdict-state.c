@@ -166,7 +166,7 @@ omit_drawn_reason (QuoVerdictState *self)
 
   quo_each (const QuoClause, clause, answer->clauses)
     if (clause->role == QUO_CLAUSE_REACTION && clause->finding == NULL
-        && is_drawn (self, clause->text))
+        && is_drawn (self, answer->subject.reason))
       quo_bar_text_set_headline (&self->shown.text, answer, clause);
 }
 

@@ -258,8 +258,8 @@ def figures_have_the_sentence_of_the_answer():
 
 def a_discarded_write_leads_although_a_model_holds():
     begins_with(starter('last-writer-wins', expect=[{'model': 'causal'}]),
-                "Passed: The timestamp 25 ms loses to 30 ms, so B keeps its value. alice's write "
-                'x = “1” was discarded')
+                "Passed: The timestamp 25 ms loses to 30 ms, so B keeps its value (at 121.3 ms). "
+                "alice's write x = “1” was discarded")
 
 
 def an_endless_run_passes_up_to_its_end():

@@ -22,11 +22,11 @@ HEADLINES = {
               'against 3); its request did not reach S1. S2 replaced S1 as leader at 640.3 ms, '
               'after 190.3 ms without one',
     'catchup': "Passed: S3 was down for 550 ms. S3's log does not match, so S1 retries from entry "
-               '2. The replicas converged on x = “3”, y = “9” at 728.7 ms',
+               '2 (at 715.6 ms). The replicas converged on x = “3”, y = “9” at 728.7 ms',
     'chain': 'Passed: B and C crashed. C is silent or not up to date, so M removes it from the '
-             "chain. ann's read y waited 1.06 s",
+             "chain (at 2.3 s). ann's read y waited 1.06 s",
     'dinner': 'Passed: Dana kept concurrent writes as siblings at 189.2 ms: “Tue | Thu”',
-    'halted': 'Passed: Cy crashed. Cy has lost its clocks, so it halts',
+    'halted': 'Passed: Cy crashed. Cy has lost its clocks, so it halts (at 95 ms)',
     'idle-fault': 'Passed: A crashed. C replaced A as leader at 610.8 ms, after 210.8 ms without '
                   'one. 1 of 1 operation succeeded',
     'late-release': 'Failed: the write with token 2 overwrote an update that the worker had not '
@@ -34,7 +34,7 @@ HEADLINES = {
     'load-failover': 'Passed: A was down for 1 s. B replaced A as leader at 2.481 s, after '
                      "481.3 ms without one. u's read x waited 1.024 s",
     'no-majority': "Passed: B and C crashed, and C restarted. C's log does not match, so A retries "
-                   "from entry 3. ann's write x = 2 waited 1.485 s",
+                   "from entry 3 (at 2.44 s). ann's write x = 2 waited 1.485 s",
     'other-key': "Passed: alice's write x = “1” was discarded, because bob's concurrent write of "
                  '“2” won',
     'other-siblings': 'Passed: The writes P1.2 (“milk”) and P3.1 (“eggs”) are concurrent (one of 3 '
@@ -43,16 +43,24 @@ HEADLINES = {
                      'of “2” won. The replicas converged on x = “2”, y = “4” at 153.4 ms',
     'released': 'Passed: The link between Oslo and Tokyo was cut for 450 ms. Lima was down for '
                 '300 ms. The replicas converged on post = “lost”, reply = “found” at 707.8 ms',
+    'resolved-siblings': 'Passed: phone has siblings of x: bread | eggs | milk (at 265.5 ms). The '
+                         'replicas converged on x = “tea” at 504.1 ms',
     'silent-participant': 'Passed: P2 crashed. T1 committed at C and P1. P2 has been in doubt '
                           'about T1 since 40 ms',
     'split-decision': 'Failed: T1 committed at C and P1 but aborted at P2 and P3. A partition cut '
                       'off P2 and P3',
     'stranded-update': "Stuck: No running node has B's update of key news. B crashed",
     'tail': 'Passed: S3 crashed. S3 is silent or not up to date, so master removes it from the '
-            "chain. user's write x = 7 waited 429.5 ms",
+            "chain (at 600 ms). user's write x = 7 waited 429.5 ms",
     'two-isolations': 'P1 was isolated for 1 s. T1 aborted at C, P1 and P2. ann got a refusal for '
                       '“write x = 1”, invoked at 20 ms',
-    'veto': 'Passed: south votes to abort T1. T1 aborted at bank, north, south and west',
+    'veto': 'Passed: south votes to abort T1 (at 26.8 ms). T1 aborted at bank, north, south and '
+            'west',
+}
+# The node and the words of the event that a headline describes in the present tense.
+STEPS = {
+    'resolved-siblings': ('phone', 'siblings of x: bread | eggs | milk'),
+    'veto': ('south', 'votes to abort T1'),
 }
 UNITS = {'ms': MS, 's': 1000 * MS}
 TIME = r'([\d.]+)\s(ms|s)\b'
@@ -80,6 +88,15 @@ def case_has_its_headline(name):
 def the_report_and_the_caption_have_the_headline(name):
     contains(plain(cli('run', path_of(f'subject/{name}'), status=ANY_RESULT).out), HEADLINES[name])
     contains(drawn_text(name), HEADLINES[name].split(': ', 1)[1])
+
+
+def a_step_in_the_present_tense_has_the_time_of_its_event(name):
+    node, words = STEPS[name]
+    report = run(load(f'subject/{name}'), '--events=all')
+    said = re.search(rf'\(at {TIME}\)', plain(report['answer']['text']))
+    event = next(each for each in report['events']
+                 if each.get('at') == node and words in each['text'])
+    assert abs(event['time'] - float(said[1]) * UNITS[said[2]]) < MS / 10, event
 
 
 def a_partition_is_named_before_the_conflict():
@@ -232,6 +249,7 @@ def named_faults_and_waits_agree_with_the_events():
 sys.exit(run_claims('/app/subject', [
     *((case_has_its_headline, name) for name in HEADLINES),
     *((the_report_and_the_caption_have_the_headline, name) for name in ('tail', 'split-decision')),
+    *((a_step_in_the_present_tense_has_the_time_of_its_event, name) for name in STEPS),
     a_long_run_blames_no_participant_for_an_abort,
     a_stale_read_is_not_blamed_on_a_failed_attempt_of_the_writer,
     the_side_with_fewer_voters_is_cut_off,
