@@ -465,16 +465,12 @@ meson_test ()
   # An earlier run's log must not be counted when this run writes none.
   # Meson adds the name of the setup to the names of the logs.
   rm -f "$build/meson-logs/$1"*
-  # A test needs longer for all its inputs than for a sample, without hanging.
-  multiplier=1
-  [ "${QUORATE_FULL-}" != 1 ] || multiplier=3
   # Many tests wait for frames or other processes, so one more runs than there are processors.
   status=0
   n_processors=$(nproc 2> /dev/null || getconf _NPROCESSORS_ONLN)
   MESON_TESTTHREADS="${MESON_TESTTHREADS:-$((n_processors + 1))}" \
     meson test -C "$build" --print-errorlogs \
-    --timeout-multiplier "${QUORATE_TIMEOUT_MULTIPLIER:-$multiplier}" --logbase "$@" < /dev/null \
-    || status=$?
+    --timeout-multiplier "${QUORATE_TIMEOUT_MULTIPLIER:-1}" --logbase "$@" < /dev/null || status=$?
 }
 
 # run_suite FOLDER [ARGUMENT]...
