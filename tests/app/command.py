@@ -76,6 +76,13 @@ def verdicts(report):
     return {each['model']: each['verdict'] for each in report['models']}
 
 
+def bundled_names():
+    """The names of all bundled scenarios, in order, according to the files."""
+    folder = DATA / 'scenarios'
+    return sorted(str(path.relative_to(folder)).removesuffix('.quorate.json')
+                  for path in folder.rglob('*.quorate.json'))
+
+
 def write_variant(name, original, **changes):
     scenario = json.loads(Path(original).read_bytes())
     Path(name).write_text(json.dumps({**scenario, **changes}), encoding='utf-8')

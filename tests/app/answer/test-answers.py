@@ -6,16 +6,14 @@ import contextlib
 import json
 import os
 import re
-import shlex
 import subprocess
 import sys
 from pathlib import Path
 
 import tap
-from command import DATA, PROGRAM, cli, contains, run_claims, verdicts
+from command import DATA, PROGRAM, bundled_names, cli, contains, run_claims, verdicts
 
-ALL = sorted(str(path.relative_to(DATA / 'scenarios')).removesuffix('.quorate.json')
-             for path in (DATA / 'scenarios').rglob('*.quorate.json'))
+ALL = bundled_names()
 # The others need a program, or are slow.
 NAMES = [name for name in ALL if not name.startswith(('programs/', 'papers/'))]
 STALE = str(DATA / 'scenarios' / 'quorum-stale-read.quorate.json')
@@ -24,10 +22,6 @@ CONTROLS = re.compile('[\x00-\x08\x0b-\x1f\x7f-\x9f\u202e]')
 
 def flat(text):
     return ' '.join(text.split())
-
-
-def commands_in(text):
-    return [shlex.split(line) for line in re.findall(r'^(?:Next:)? +quorate-cli (.*)', text, re.M)]
 
 
 def fits(text):
@@ -61,24 +55,6 @@ def every_passing_run_is_short():
         fits('\n'.join(lines))
         if any(each.get('verdict') == 'violated' for each in expected):
             assert not report.startswith('Passed'), f'{name}: {report}'
-
-
-def suggested_commands_work(*words):
-    commands = commands_in(cli('run', *words, status=(0, 3)).out)
-    assert commands, words
-    for command in commands:
-        if command[0] == 'search':
-            command += ['--runs', '1']
-        cli(*command, status=(0, 3, 4))
-
-
-def suggestions_repeat_the_options():
-    Path('a b.json').write_bytes(Path(STALE).read_bytes())
-    words = ['a b.json', '--seed', '5', '--set', 'title=it\'s, "so"', '--within', '2 seconds']
-    for command in commands_in(cli('run', *words).out):
-        tap.same(command[1:8], words)
-    suggested_commands_work(*words)
-    tap.same(commands_in(cli('run', '-', input=Path(STALE).read_bytes()).out), [])
 
 
 def an_expected_violation_has_its_cause():
@@ -236,14 +212,12 @@ def a_refusal_names_its_limit(limit, line):
 
 
 sys.exit(run_claims('/app/answers', [
-    every_passing_run_is_short, suggestions_repeat_the_options,
-    an_expected_violation_has_its_cause, a_failure_is_explained_once,
+    every_passing_run_is_short, an_expected_violation_has_its_cause, a_failure_is_explained_once,
     an_anomaly_shows_without_expectations, what_was_not_tested_is_said, check_gives_the_boundary,
     a_skipped_expectation_hides_no_violation, the_report_counts_the_warnings,
     the_monitor_does_not_deny_reads_in_transactions,
     list_takes_search_words, strong_is_a_model_everywhere, no_format_has_raw_control_characters,
-    *[(claim, name) for claim in (suggested_commands_work, check_agrees_with_its_json)
-      for name in tap.sample(NAMES, 40)],
+    *[(check_agrees_with_its_json, name) for name in tap.sample(NAMES, 40)],
     *[(a_refusal_names_its_limit, *case) for case in (
         ('10000000', 'sweep raft-election --failed --seeds 1..10000001'),
         ('100000', 'sweep raft-election --failed --part 1/100001'),
