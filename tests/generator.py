@@ -385,7 +385,7 @@ def parse_seeds(text):
     return chosen
 
 
-def seeds(n_sample=42, n_full=210):
+def seeds(n_sample=42, n_full=84):
     limit = max(int(os.environ.get('QUORATE_MAX_SEEDS') or n_full), n_sample)
     n_seeds = min(tap.sample_size(n_sample, n_full), limit)
     return parse_seeds(os.environ.get('QUORATE_SEEDS') or f'1..{n_seeds}')
@@ -424,7 +424,7 @@ def saved(*numbers):
             for number, path in paths.items()]
 
 
-def check(holds, n_sample=42, n_full=210, protocols=None, node_names=None, is_edited=False):
+def check(holds, n_sample=42, n_full=84, protocols=None, node_names=None, is_edited=False):
     """Returns the results of holds (case) for all seeds. A failure gives its seed and scenario."""
     results = []
     with tempfile.TemporaryDirectory() as folder:

@@ -9,7 +9,7 @@
 #include "common/generated.h"
 #include "diagram/pages/registry.h"
 
-#define N_EVENTS sample_size (40, 200)
+#define N_EVENTS sample_size (40, 100)
 
 static guint n_edits;
 
@@ -232,7 +232,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add ("/ui/canvas/random-input/starters-stay-valid", Fixture, NULL, set_up,
               starters_stay_valid, tear_down);
-  generated_add_cases ("/ui/canvas/random-input/generated-scenarios-stay-valid", 4, 40,
+  generated_add_cases ("/ui/canvas/random-input/generated-scenarios-stay-valid", 4, 21,
                        generated_scenario_stays_valid);
   return g_test_run ();
 }

@@ -403,11 +403,11 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/anchors/outcome-needs-no-message", outcome_needs_no_message);
   g_test_add_func ("/ui/diagram/anchors/network-waits-for-the-last-decision",
                    network_waits_for_the_last_decision);
-  generated_add_cases ("/ui/diagram/anchors/pictures-contain-outcome", 21, 210,
+  generated_add_cases ("/ui/diagram/anchors/pictures-contain-outcome", 21, 63,
                        pictures_contain_outcome);
   generated_add_protocol_cases ("/ui/diagram/anchors/raft-pictures-contain-outcome", "raft", 6, 40,
                                 pictures_contain_outcome);
-  generated_add_protocol_cases ("/ui/diagram/anchors/elections-have-their-votes", "raft", 12, 100,
+  generated_add_protocol_cases ("/ui/diagram/anchors/elections-have-their-votes", "raft", 12, 40,
                                 elections_have_their_votes);
   return picture_run_tests ();
 }

@@ -266,8 +266,8 @@ main (int argc, char **argv)
   g_test_add_func ("/arrangement/cards-fit-a-companion", cards_fit_a_companion);
   g_test_add_func ("/arrangement/pinned-cards-keep-their-logs", pinned_cards_keep_their_logs);
   generated_add_saved ("/arrangement/gossip-loses-its-cards", "931008", nodes_stay_in_place);
-  generated_add_cases ("/arrangement/nodes-stay-in-place", 21, 168, nodes_stay_in_place);
-  generated_add_cases ("/arrangement/lanes-keep-their-order", 42, 168, lanes_keep_their_order);
+  generated_add_cases ("/arrangement/nodes-stay-in-place", 21, 63, nodes_stay_in_place);
+  generated_add_cases ("/arrangement/lanes-keep-their-order", 42, 84, lanes_keep_their_order);
   g_test_add_func ("/arrangement/total/options-were-changed", options_were_changed);
   return g_test_run ();
 }

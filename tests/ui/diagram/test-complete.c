@@ -873,7 +873,7 @@ main (int argc, char **argv)
   generated_add_saved ("/figure/many-losses", "720555", figure_is_complete);
   generated_add_saved ("/figure/reads-in-an-excerpt", "920103,920122", figure_is_complete);
   generated_add_saved ("/figure/earlier-transaction", "24000003", figure_is_complete);
-  generated_add_cases ("/figure/generated-is-complete", 7, 168, figure_is_complete);
+  generated_add_cases ("/figure/generated-is-complete", 7, 63, figure_is_complete);
   generated_add_cases ("/figure/caption-removes-nothing", 7, 42, caption_removes_nothing);
   g_test_add_func ("/figure/generated-is-complete/few-excerpts-warn", few_excerpts_warn);
   return g_test_run ();

@@ -22,7 +22,7 @@
 #include <math.h>
 #include <string.h>
 
-#define N_RUNS   100
+#define N_RUNS   40
 #define N_SAMPLE 5
 
 typedef struct

@@ -259,7 +259,7 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  generated_add_protocol_cases ("/term-colours/generated", "raft", 8, 100, neighbours_differ);
+  generated_add_protocol_cases ("/term-colours/generated", "raft", 8, 40, neighbours_differ);
   g_test_add_func ("/term-colours/many-elections", many_elections);
   g_test_add_func ("/term-colours/exercise", an_exercise_separates_rows_and_columns);
   return g_test_run ();

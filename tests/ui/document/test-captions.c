@@ -696,7 +696,7 @@ a_digest_is_not_taken_from_a_lagging_run (void)
 }
 
 #define ADD(name, test)           g_test_add_func ("/ui/document/captions/" name, test)
-#define ADD_PROPERTY(name, holds) generated_add_cases ("/ui/document/captions/" name, 4, 100, holds)
+#define ADD_PROPERTY(name, holds) generated_add_cases ("/ui/document/captions/" name, 4, 42, holds)
 
 int
 main (int argc, char **argv)

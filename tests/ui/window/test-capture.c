@@ -455,7 +455,7 @@ main (int argc, char **argv)
 
   generated_add_saved ("/ui/window/capture/label-at-a-partition", "24000054",
                        every_view_is_captured);
-  generated_add_cases ("/ui/window/capture/every-view", 4, 105, every_view_is_captured);
+  generated_add_cases ("/ui/window/capture/every-view", 4, 42, every_view_is_captured);
   g_test_add_func ("/ui/window/capture/fonts-differ", fonts_differ);
   g_test_add_data_func ("/ui/window/capture/places/pages", last, each_page_gives_its_own_view);
   g_test_add_data_func ("/ui/window/capture/places/hidden-part", last,

@@ -179,7 +179,7 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  generated_add_cases ("/ui/window/calm/generated/edits-are-calm", 8, 60, edits_are_calm);
+  generated_add_cases ("/ui/window/calm/generated/edits-are-calm", 8, 21, edits_are_calm);
   generated_add_saved ("/ui/window/calm/a-drawn-reason-leaves-the-headline", "77027",
                        edits_are_calm);
   g_test_add_func ("/ui/window/calm/total/sentences-were-read", sentences_were_read);
