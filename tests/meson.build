@@ -28,7 +28,9 @@ bench_timeout = has_slow_tests ? 4 * 3600 : disabler ()
 slow = {}
 foreach line : fs.read ('slow.txt').split ('\n')
   if line != '' and not line.startswith ('#')
-    slow += {line: has_slow_tests ? [line.split ('/')[0], 'slow'] : disabler ()}
+    words = line.split ()
+    suites = [words[0].split ('/')[0], 'slow'] + (words.length () > 1 ? [words[1]] : [])
+    slow += {words[0]: has_slow_tests ? suites : disabler ()}
   endif
 endforeach
 

@@ -17,6 +17,10 @@ import tap
 ROOT = Path(__file__).resolve().parents[2]
 
 
+def slow_names():
+    return {line.partition(' ')[0] for line in (ROOT / 'tests/slow.txt').read_text().splitlines()}
+
+
 def selected(*words):
     lines = tap.call('meson', 'test', '-C', sys.argv[1], '--no-rebuild', '--list', *words)
     return set(re.findall(r'([\w-]+)(?:\+[\w-]+)* / (\S+)', lines))
@@ -29,7 +33,7 @@ def the_quick_tier_has_every_protocol_and_no_slow_test():
                  if path.parent.name != 'program'}
     assert 'primary-backup/schedules' in protocols
     tap.same((protocols | {'promises/faults', 'promises/promises'}) - quick, set())
-    tap.same(quick & set((ROOT / 'tests/slow.txt').read_text().splitlines()), set())
+    tap.same(quick & slow_names(), set())
     tap.same([name for name in quick if name.startswith(('real/', 'mongodb/'))], [])
 
 
@@ -58,7 +62,7 @@ def documented_commands_select_tests():
 def the_suite_slow_has_the_listed_tests():
     tests = json.loads(Path(sys.argv[1], 'meson-info/intro-tests.json').read_bytes())
     suites = {f'{test["suite"][0].split(":")[1]}/{test["name"]}': test['suite'] for test in tests}
-    listed = set((ROOT / 'tests/slow.txt').read_text().splitlines()) & suites.keys()
+    listed = slow_names() & suites.keys()
     assert listed
     tap.same({name for name in suites if 'quorate:slow' in suites[name]}, listed)
 
