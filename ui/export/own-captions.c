@@ -288,7 +288,23 @@ quo_export_draw_captioned (QuoDiagram *diagram,
   return g_steal_pointer (&scenes);
 }
 
-/* Adds the captions and the hidden times that have no moment in the run to the omissions of @result. */
+/* Whether the result of the run contradicts the author's conclusion, so that the headline replaces it. */
+static gboolean
+is_conclusion_replaced (const QuoExportRequest *request)
+{
+  const QuoPicture *picture = &request->picture;
+
+  if (*quo_run_conclusion (request->run) == '\0' || (picture->hidden & QUO_FIGURE_VERDICT) != 0)
+    return FALSE;
+
+  g_autofree char *concluded = quo_find_own_conclusion (request->run, (QuoStoryRequest){ 0 });
+  QuoAnswerResult result = quo_run_answer (request->run)->result;
+
+  return concluded == NULL && (result == QUO_ANSWER_FAILED || result == QUO_ANSWER_FOUND);
+}
+
+/* Adds the captions and the hidden times that have no moment in the run to the omissions of @result,
+ * and a conclusion that the run contradicts. */
 void
 quo_export_warn_of_lost_captions (const QuoExportRequest *request, QuoExportResult *result)
 {
@@ -301,11 +317,15 @@ quo_export_warn_of_lost_captions (const QuoExportRequest *request, QuoExportResu
     = has_steps ? quo_run_describe_idle_hidden_times (request->run) : g_new0 (char *, 1);
   guint n = g_strv_length (result->omissions);
 
-  result->omissions = g_renew (char *, result->omissions, n + lost->len + g_strv_length (idle) + 1);
+  result->omissions = g_renew (char *, result->omissions, n + lost->len + g_strv_length (idle) + 2);
   for (guint i = 0; idle[i] != NULL; i++)
     result->omissions[n++] = g_strdup (idle[i]);
   for (guint i = 0; i < lost->len; i++)
     result->omissions[n++]
       = quo_run_describe_lost_caption (request->run, g_array_index (lost, guint, i));
+  if (is_conclusion_replaced (request))
+    result->omissions[n++]
+      = g_strdup (_ ("the conclusion is left out, because the run fails or has an anomaly that "
+                     "“expect” does not cover; add an expectation to keep it"));
   result->omissions[n] = NULL;
 }

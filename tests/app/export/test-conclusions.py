@@ -102,6 +102,9 @@ def contradicted_conclusion_is_dropped():
     scenario['script'].append({'at': '35ms', 'do': 'crash', 'node': 'A'})
     shown = words(write('s.json', json.dumps(scenario)))
     assert 'in doubt' in shown and 'Everybody' not in shown, shown
+    for options in (), ('--steps', '--pages'), ('--animate',):
+        contains(cli('export', 's.json', *options, '-o', 'out.svg').err, 'conclusion is left out')
+    assert 'conclusion' not in cli('export', 's.json', '--hide=verdict', '-o', 'out.svg').err
 
 
 def hidden_verdict_keeps_the_operations():
