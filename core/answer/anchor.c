@@ -53,7 +53,7 @@ quo_answer_find_anchor (const QuoAnswer *self, QuoRun *run, QuoTime from, QuoTim
     if ((outcome == NULL || outcome->event == QUO_NO_EVENT) && self->asked == NULL
         && quo_finding_is_bad (other))
       outcome = other;
-  if (outcome == NULL && quo_answer_has_clause (self, QUO_CLAUSE_SUPPLEMENT))
+  if (outcome == NULL && quo_answer_states (self, self->subject.supplement))
     outcome = self->subject.supplement;
   anchor.has_outcome = outcome != NULL && add_event (&anchor, trace, outcome->event, from, to);
   if (anchor.has_outcome)

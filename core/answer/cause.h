@@ -9,11 +9,12 @@ G_BEGIN_DECLS
 
 typedef struct
 {
-  char *path;         /* in the scenario: "script.2" */
-  char *repair;       /* the path of an action that only undoes it, or NULL */
-  guint32 event;      /* at which it takes effect, or QUO_NO_EVENT */
-  gboolean is_chance; /* with another seed, the finding also occurs without it */
-  char *text;         /* translated */
+  char *path;          /* in the scenario: "script.2" */
+  char *repair;        /* the path of an action that only undoes it, or NULL */
+  guint32 event;       /* at which it takes effect, or QUO_NO_EVENT */
+  gboolean is_chance;  /* with another seed, the finding also occurs without it */
+  gboolean is_command; /* an operator has given it, so it is no fault */
+  char *text;          /* translated */
 } QuoCauseMember;
 
 typedef struct _QuoAnswerCause QuoAnswerCause;

@@ -16,7 +16,8 @@
 
 /* The defaults of the simulator. Each protocol declares its own. */
 static const QuoDefaultSpec general[] = {
-  { "lose-disk", NULL, QUO_WHEN_CRASH | QUO_WHEN_DISK_KEPT, NULL, N_ ("crashes keep the disk") },
+  { "lose-disk", NULL, QUO_WHEN_CRASH | QUO_WHEN_DISK_KEPT, NULL,
+    N_ ("a crash loses nothing on disk") },
   { "loss", NULL, QUO_WHEN_PEERS | QUO_WHEN_NO_LOSS, NULL, N_ ("no message is lost") },
   { "network.latency", "1s", QUO_WHEN_PEERS },
   { "network.client-latency", "100ms" },
@@ -84,21 +85,34 @@ find_defaults (QuoRun *run)
  * quo_run_describe_defaults:
  * @self: a finished run of a simulated protocol
  *
- * Returns: (transfer full) (nullable): a list of the kind defaults that apply to the run, each with
- *   the option or action that changes it
+ * Returns: (transfer full) (nullable): sentences on the forgiving defaults that apply to the run, and
+ *   on the options or actions that change them
  */
 char *
 quo_run_describe_defaults (QuoRun *self)
 {
-  GString *text = g_string_new (NULL);
   g_autoptr (GPtrArray) defaults = find_defaults (self);
+  g_autoptr (GHashTable) stated = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GString) claims = g_string_new (NULL), keys = g_string_new (NULL);
 
   quo_each_pointer (const QuoDefaultSpec, d, defaults)
-    if (d->text != NULL)
-      g_string_append_printf (text, "%s%s (%s)", text->len > 0 ? "; " : "", _ (d->text),
-                              strchr (d->key, '.') != NULL ? strchr (d->key, '.') + 1 : d->key);
+    {
+      const char *key = strchr (d->key, '.') != NULL ? strchr (d->key, '.') + 1 : d->key;
 
-  return g_string_free (text, text->len == 0);
+      if (d->text == NULL)
+        continue;
+      if (g_hash_table_add (stated, (gpointer) d->text))
+        /* Translators: this separates two assumptions, such as “clocks agree”. */
+        g_string_append_printf (claims, "%s%s", claims->len > 0 ? _ (", and that ") : "",
+                                _ (d->text));
+      /* Translators: this separates the names of two options. */
+      g_string_append_printf (keys, "%s%s", keys->len > 0 ? _ (" or ") : "", key);
+    }
+  if (claims->len == 0)
+    return NULL;
+  /* Translators: assumptions, and a list of the options and actions that change them. */
+  return g_strdup_printf (_ ("This run assumes that %s. To test that, use %s."), claims->str,
+                          keys->str);
 }
 
 static gboolean

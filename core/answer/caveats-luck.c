@@ -3,10 +3,8 @@
 /* Finds what a pass depended on. Each caveat states the result of a rerun that differs in only that. */
 
 #include "answer/caveats.h"
-#include "answer/experiment/remedy-plan.h"
 #include "answer/experiment/rerun.h"
 #include "answer/observe/close-calls.h"
-#include "answer/vacancies.h"
 #include "answer/wording/check-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
@@ -30,18 +28,20 @@ typedef struct
   QuoTrace *trace;
   QuoScenario *scenario;
   QuoReruns *reruns;
-  char *brief; /* of the caveat, once that is found */
+  gboolean needs_wrong_data; /* other harm does not count */
+  char *brief;               /* of the caveat, once that is found */
 } LuckSearch;
 
 /* Returns a few words for the harm in @rerun, or NULL. Expectations may describe only one run. */
 static char *
-name_harm (QuoRun *rerun)
+name_harm (const LuckSearch *self, QuoRun *rerun)
 {
   const GArray *findings = quo_run_answer (rerun)->findings;
 
   quo_each (const QuoFinding, finding, findings)
     {
-      if (!quo_finding_is_bad (finding) || finding->kind == &quo_kind_expectation)
+      if (!quo_finding_is_bad (finding) || finding->kind == &quo_kind_expectation
+          || (self->needs_wrong_data && !quo_finding_is_about_data (finding)))
         continue;
       if (finding->kind == &quo_kind_invariant)
         return g_strdup_printf (_ ("%s is violated"), finding->subject);
@@ -67,7 +67,7 @@ find_harm (LuckSearch *self, QuoScenario *scenario, QuoRun **ret_rerun)
     quo_reruns_test_recovery (self->reruns, rerun);
   if (ret_rerun != NULL)
     *ret_rerun = quo_run_ref (rerun);
-  return name_harm (rerun);
+  return name_harm (self, rerun);
 }
 
 /* Returns the setting with which @crash loses its messages in flight. Returns NULL unless it is a
@@ -204,7 +204,8 @@ is_same_run (QuoRun *one, QuoRun *other)
   return TRUE;
 }
 
-/* A run that the first few seeds do not change has little or no chance in it. */
+/* A run that the first few seeds do not change has little or no chance in it. Chance decides how long
+ * any election takes, so a wait does not count. */
 static gboolean
 try_seeds (LuckSearch *self)
 {
@@ -214,6 +215,7 @@ try_seeds (LuckSearch *self)
   gboolean has_chance = FALSE;
   g_autofree char *first_harm = NULL;
 
+  self->needs_wrong_data = TRUE;
   while (n_tried < n_seeds && (has_chance || n_tried < SEEDS_MIN))
     {
       g_autoptr (QuoScenario) scenario = quo_scenario_with_other_seed (self->scenario, n_tried);
@@ -250,86 +252,6 @@ try_seeds (LuckSearch *self)
   return TRUE;
 }
 
-/* Returns the message that made a running leader step down although it had no successor, so that a
- * client waited. Returns QUO_NO_EVENT if there is none. */
-static guint32
-find_disruption (LuckSearch *self)
-{
-  const GArray *vacancies = quo_run_vacancies (self->run);
-  QuoTime longest_wait = quo_run_answer (self->run)->service.longest_wait;
-
-  quo_each (const QuoLeaderlessPeriod, vacancy, vacancies)
-    {
-      guint32 step = quo_trace_step (self->trace, vacancy->lost);
-      QuoTime length
-        = quo_trace_time (self->trace, vacancy->regained) - quo_trace_time (self->trace, step);
-
-      if (quo_trace_kind (self->trace, step) == QUO_EVENT_DELIVER && longest_wait >= length / 2)
-        return step;
-    }
-  return QUO_NO_EVENT;
-}
-
-/* Returns whether @plan at least halves the longest wait, without harm. */
-static gboolean
-try_against_disruption (LuckSearch *self, const QuoRemedyPlan *plan, guint32 delivery)
-{
-  const QuoServiceCount *before = &quo_run_answer (self->run)->service;
-  g_autoptr (QuoRun) rerun = NULL;
-  g_autofree char *harm = find_harm (self, plan->scenario, &rerun);
-
-  if (rerun == NULL || harm != NULL)
-    return FALSE;
-
-  const QuoServiceCount *after = &quo_run_answer (rerun)->service;
-
-  if (after->longest_wait > before->longest_wait / 2
-      || quo_service_count_successes (after) < quo_service_count_successes (before)
-      || quo_run_vacancies (rerun)->len >= quo_run_vacancies (self->run)->len)
-    return FALSE;
-
-  g_autofree char *wait = quo_time_format_short (before->longest_wait, 4);
-  g_autofree char *shorter = quo_time_format_short (after->longest_wait, 4);
-  g_autofree char *settings = g_strjoinv (" --set ", plan->settings);
-  guint sender = quo_trace_node (self->trace, quo_trace_cause (self->trace, delivery));
-  char buffer[32];
-
-  quo_caveats_add (
-    self->caveats, QUO_CAVEAT_LUCK,
-    /* Translators: a node, a duration, a remedy such as “PreVote”, and a duration. */
-    _ ("%s deposed the leader, and the pass depends on a client that waited %s; with "
-       "%s, none waits over %s"),
-    quo_trace_label (self->trace, sender, buffer), wait, plan->label, shorter)
-    ->settings
-    = g_strconcat (" --set ", settings, NULL);
-  self->brief = g_strdup (_ ("The pass depends on a client that waited for a new leader"));
-  return TRUE;
-}
-
-static gboolean
-try_disruption (LuckSearch *self)
-{
-  guint32 delivery = find_disruption (self);
-
-  if (delivery == QUO_NO_EVENT)
-    return FALSE;
-
-  g_autoptr (GPtrArray) specs = quo_declaration_remedies (quo_trace_declaration (self->trace));
-  QuoTime round_trip = quo_run_slowest_round_trip (self->run);
-
-  quo_each_pointer (const QuoRemedySpec, spec, specs)
-    {
-      g_autoptr (QuoRemedyPlan) plan = (spec->prevents & QUO_PREVENTS_NO_LEADER) != 0
-                                         ? quo_remedy_plan_new (self->run, round_trip, spec, 0)
-                                         : NULL;
-
-      /* A later remedy might help only by shifting the timers. */
-      if (plan != NULL)
-        return try_against_disruption (self, plan, delivery);
-    }
-  return FALSE;
-}
-
 /* An edit skips the facts about one run. Returns whether that alone turns an accepted outcome into
  * harm, which every rerun would then seem to add. */
 static gboolean
@@ -362,8 +284,7 @@ quo_caveats_add_luck (GArray *caveats, QuoRun *run, const volatile gint *is_canc
   if (reruns == NULL || quo_run_answer (run)->result != QUO_ANSWER_PASSED
       || quo_scenario_task (self.scenario) != NULL || depends_on_facts (&self))
     return;
-  if (!try_messages_in_flight (&self) && !try_margins (&self) && !try_disruption (&self)
-      && !try_seeds (&self))
+  if (!try_messages_in_flight (&self) && !try_margins (&self) && !try_seeds (&self))
     return;
   /* Luck is the first kind, and has only this caveat. */
   g_array_index (caveats, QuoCaveat, 0).brief = self.brief;

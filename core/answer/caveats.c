@@ -155,7 +155,10 @@ has_suspects (QuoRun *run)
 {
   g_autoptr (GArray) suspects = quo_run_suspects (run);
 
-  return suspects->len > 0;
+  quo_each (const QuoSuspect, suspect, suspects)
+    if (suspect->deed == NULL)
+      return TRUE;
+  return FALSE;
 }
 
 /* Without faults, plain operations test little if there is one node, or if they run one at a time

@@ -56,6 +56,9 @@ typedef struct
   gboolean is_fate;
   gboolean is_tally;   /* it counts the work of the whole run, such as its transactions */
   gboolean is_command; /* it says what an operator has done */
+  gboolean is_aside;   /* it is never the outcome of a run */
+  /* It is no harm, but is worth a cause and a remedy. */
+  gboolean is_disturbance;
 } QuoFindingKind;
 
 extern const QuoFindingKind quo_kind_workload;    /* the checker of a Jepsen workload */

@@ -62,3 +62,16 @@ quo_answer_join_clauses (const QuoAnswer *self, guint omitted_roles)
       quo_sentences_append (text, clause->text);
   return g_string_free (text, text->len == 0);
 }
+
+/* Returns NULL if the run has no disturbance, or has something worse to explain. */
+const QuoFinding *
+quo_answer_find_disturbance (const QuoAnswer *self)
+{
+  if (quo_finding_is_bad (self->main)
+      || self->facts[QUO_ASPECT_AVAILABILITY].grade >= QUO_GRADE_IMPAIRED)
+    return NULL;
+  quo_each (const QuoFinding, finding, self->findings)
+    if (finding->kind->is_disturbance)
+      return finding;
+  return NULL;
+}

@@ -4,6 +4,7 @@
 /* What a run is about. An answer chooses it once, and headlines, pictures and captions follow it.
  * The trigger of a harm and every reaction are known only from %QUO_DEPTH_CAUSE on. */
 
+#include "answer/cause.h"
 #include "answer/finding.h"
 
 G_BEGIN_DECLS
@@ -25,6 +26,7 @@ typedef struct
   const QuoFinding *supplement; /* (nullable): says what the outcome leaves open */
   /* (nullable): the outcome without regard to the reaction, and so the same at every depth. */
   const QuoFinding *plain_outcome;
+  const QuoAnswerCause *cause; /* of harm or of failed operations; or NULL */
 } QuoSubject;
 
 /* Returns: (transfer full) (element-type guint32): each event of the subject once, in order */
@@ -34,5 +36,6 @@ gboolean
 quo_subject_is_at_reaction (const QuoSubject *self, const QuoFinding *finding, QuoRun *run);
 gboolean quo_finding_is_about_service (const QuoFinding *finding);
 gboolean quo_finding_is_notable_outcome (const QuoFinding *self);
+void quo_run_list_faults (QuoRun *run, GPtrArray *list);
 
 G_END_DECLS

@@ -231,6 +231,9 @@ typedef struct
   /* For sentences, marked with N_(): "{node} sends to {to}". The first applies for which the action
    * has all the keys. */
   const char *clauses[2];
+  /* For an operator's decision that can be a cause of harm, marked with N_(): "An operator promoted
+   * {node}"; otherwise NULL. */
+  const char *deed;
 } QuoCommandSpec;
 
 typedef enum

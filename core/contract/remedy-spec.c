@@ -51,6 +51,7 @@ const QuoPreventable quo_preventables[] = {
   { QUO_PREVENTS_NO_LEADER,
     N_ ("The cluster has a working leader"),
     { "no-leader", "was-without-leader", "no-quorum" } },
+  { QUO_PREVENTS_DISRUPTION, N_ ("No working leader is deposed"), { "disrupted-leader" } },
   { QUO_PREVENTS_NO_CHOICE, N_ ("A value is chosen"), { "no-choice" } },
   { QUO_PREVENTS_STARVATION, N_ ("The waiting workers get the lock"), { "starved" } },
   { QUO_PREVENTS_OUTAGE, N_ ("Clients are served"), { "no-service", "was-without-service" } },

@@ -34,6 +34,7 @@ typedef enum
   QUO_PREVENTS_DIFFERENT_ORDERS = 1 << 19,
   QUO_PREVENTS_DOUBLE_COUNT = 1 << 20,
   QUO_PREVENTS_SPLIT_GROUP = 1 << 21, /* members that consider each other failed stay apart */
+  QUO_PREVENTS_DISRUPTION = 1 << 22,  /* a working leader is deposed without a successor */
 } QuoPrevents;
 
 typedef struct

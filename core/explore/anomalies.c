@@ -35,8 +35,7 @@ quo_trial_harm_add (QuoTrialHarm *self, const char *kind, const char *title, con
   g_array_append_val (self->anomalies, anomaly);
 }
 
-/* A failed run keeps its harm, because a sweep ignores expectations about a single seed. In
- * contrast, harm that accompanies an expected anomaly is part of it. */
+/* Harm that accompanies an expected anomaly is part of it. */
 void
 quo_trial_harm_init (QuoTrialHarm *self,
                      QuoRun *run,

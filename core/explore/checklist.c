@@ -52,7 +52,7 @@ describe_group (const QuoChecklist *self, QuoChecklistGroup group, GStrvBuilder 
 {
   static const char *const headings[] = {
     [QUO_CHECKLIST_INVARIANTS] = N_ ("Invariants enabled:"),
-    [QUO_CHECKLIST_TESTED] = N_ ("Tested:"),
+    [QUO_CHECKLIST_TESTED] = N_ ("Checked for:"),
     [QUO_CHECKLIST_FACTS] = N_ ("Skipped as seed-specific:"),
     [QUO_CHECKLIST_SKIPPED] = N_ ("Skipped by this search:"),
     [QUO_CHECKLIST_UNTESTED] = N_ ("Not tested (undecided in every explored interleaving):"),
@@ -81,11 +81,11 @@ quo_checklist_describe (const QuoChecklist *self, GStrvBuilder *lines)
 
 /**
  * quo_checklist_summarize:
- * @lists_invariants: whether invariants are named instead of counted
- * @lines: as for quo_checklist_describe(), but facts are only counted
+ * @lists_all: whether invariants and facts are named instead of counted
+ * @lines: as for quo_checklist_describe()
  */
 void
-quo_checklist_summarize (const QuoChecklist *self, gboolean lists_invariants, GStrvBuilder *lines)
+quo_checklist_summarize (const QuoChecklist *self, gboolean lists_all, GStrvBuilder *lines)
 {
   guint n_invariants = self->groups[QUO_CHECKLIST_INVARIANTS].length;
   guint n_facts = self->groups[QUO_CHECKLIST_FACTS].length;
@@ -99,13 +99,15 @@ quo_checklist_summarize (const QuoChecklist *self, gboolean lists_invariants, GS
                        n_facts);
 
   describe_group (self, QUO_CHECKLIST_TESTED, lines);
-  if (lists_invariants)
+  if (lists_all)
     describe_group (self, QUO_CHECKLIST_INVARIANTS, lines);
   else if (n_invariants > 0)
     g_strv_builder_add (lines, invariants);
   describe_group (self, QUO_CHECKLIST_WAIVED, lines);
   describe_group (self, QUO_CHECKLIST_DISABLED, lines);
-  if (n_facts > 0)
+  if (lists_all)
+    describe_group (self, QUO_CHECKLIST_FACTS, lines);
+  else if (n_facts > 0)
     g_strv_builder_add (lines, facts);
   describe_group (self, QUO_CHECKLIST_SKIPPED, lines);
   describe_group (self, QUO_CHECKLIST_UNTESTED, lines);

@@ -26,8 +26,7 @@ typedef struct
 
 void quo_checklist_add (QuoChecklist *self, QuoChecklistGroup group, const char *text);
 void quo_checklist_describe (const QuoChecklist *self, GStrvBuilder *lines);
-void
-quo_checklist_summarize (const QuoChecklist *self, gboolean lists_invariants, GStrvBuilder *lines);
+void quo_checklist_summarize (const QuoChecklist *self, gboolean lists_all, GStrvBuilder *lines);
 void quo_checklist_add_for_display (QuoChecklist *self, const QuoChecklist *other);
 void quo_checklist_clear (QuoChecklist *self);
 

@@ -3,7 +3,7 @@
 #include "explore/explore.h"
 
 #include "answer/answer.h"
-#include "answer/missed-faults.h"
+#include "answer/wording/check-text.h"
 #include "explore/goals.h"
 #include "explore/parallel.h"
 #include "explore/sameness.h"
@@ -56,18 +56,17 @@ get_goals (const Work *work,
   return work->goals[scenario];
 }
 
-/* A run says nothing about faults that did not happen. */
+/* A run that breaks no goal is undecided exactly if its answer leaves a check open. */
 static void
-doubt_missed_faults (QuoTrial *self,
-                     QuoRun   *run)
+take_open_check (QuoTrial *self,
+                 QuoRun   *run)
 {
-  const QuoFinding *missed = quo_answer_find (quo_run_answer (run), &quo_kind_no_fault);
-
-  if (missed == NULL || quo_trial_result (self) != QUO_TRIAL_PASSED)
+  if (self->finding != NULL || self->is_cut_short)
     return;
 
-  self->reason = g_strdup (missed->sentence);
-  self->is_writes_only = FALSE;
+  g_free (self->reason);
+  self->reason = quo_answer_describe_open_check (quo_run_answer (run), run);
+  self->is_writes_only &= self->reason == NULL;
 }
 
 static gpointer
@@ -87,14 +86,13 @@ make_trial (guint                nth,
   self->scenario = index / plan->n_seeds;
   self->seed = plan->first_seed + index % plan->n_seeds;
   self->samples = g_new (QuoSamples *, work->n_measures);
-  scenario = quo_scenario_with_seed (plan->scenarios[self->scenario], self->seed);
   goals = get_goals (work, self->scenario);
-  if (plan->model != NULL)
-    {
-      g_autoptr (QuoScenario) seeded = scenario;
 
-      scenario = quo_goals_apply (goals, seeded);
-    }
+  g_autoptr (QuoScenario) base = plan->model != NULL
+                                 ? quo_goals_apply (goals, plan->scenarios[self->scenario])
+                                 : quo_scenario_ref (plan->scenarios[self->scenario]);
+
+  scenario = quo_scenario_with_sweep_seed (base, self->seed);
   run = quo_run_new (scenario, QUO_TIME_NEVER, is_over, NULL, NULL);
   for (guint i = 0; i < work->n_measures; i++)
     {
@@ -121,8 +119,9 @@ make_trial (guint                nth,
       && !g_atomic_int_get (&work->varies[self->scenario]))
     self->digest = quo_sameness_digest (quo_run_trace (run));
   quo_trial_harm_init (&self->harm, run, plan->harm_test, is_over);
-  if (plan->harm_test != QUO_HARM_IGNORED && quo_run_status (run) != QUO_SIM_CANCELLED)
-    doubt_missed_faults (self, run);
+  if (plan->harm_test != QUO_HARM_IGNORED && quo_run_status (run) != QUO_SIM_CANCELLED
+      && !quo_goals_is_empty (goals))
+    take_open_check (self, run);
 
   return self;
 }

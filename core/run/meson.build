@@ -48,6 +48,7 @@ run_lib = static_library (
   'touch-ups.c',
   'traits.c',
   'transactions.c',
+  'updates.c',
   'verdict-service.c',
   'verdict-states.c',
   'verdict-stores.c',

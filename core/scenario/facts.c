@@ -169,5 +169,5 @@ quo_scenario_expectation_applies (QuoScenario *self, guint nth)
   if (g_array_index (self->expect, QuoExpectation, nth).is_retired)
     return FALSE;
 
-  return fact == NULL || fact->written_for == self->inputs_hash;
+  return fact == NULL || (fact->written_for == self->inputs_hash && !self->skips_facts);
 }

@@ -127,6 +127,7 @@ struct _QuoScenario
   GArray            *expect;   /* QuoExpectation; those of the task come last */
   guint64            inputs_hash; /* of what determines the run; 0 if there is no fact */
   guint              n_goals;  /* how many of them are the task's */
+  gboolean           skips_facts;
   GArray            *asked;    /* QuoExpectation: the right events of each step, or
                                 * empty ones */
   gint               has_no_warnings; /* atomic; FALSE until that is known */

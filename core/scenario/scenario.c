@@ -395,6 +395,18 @@ quo_scenario_with_seed (QuoScenario *self,
   return scenario;
 }
 
+/* Like quo_scenario_with_seed(), but the facts are skipped even with the scenario's own seed. */
+QuoScenario *
+quo_scenario_with_sweep_seed (QuoScenario *self,
+                              guint64      seed)
+{
+  QuoScenario *scenario = quo_scenario_with_seed (self, seed);
+
+  scenario->skips_facts = TRUE;
+
+  return scenario;
+}
+
 /**
  * quo_scenario_ref:
  * @self: a scenario

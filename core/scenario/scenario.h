@@ -157,6 +157,8 @@ QuoScenario        *quo_scenario_with_position   (QuoScenario        *self,
                                                   guint               node,
                                                   double              x,
                                                   double              y);
+QuoScenario        *quo_scenario_with_sweep_seed (QuoScenario        *self,
+                                                  guint64             seed);
 QuoScenario        *quo_scenario_with_seed       (QuoScenario        *self,
                                                   guint64             seed);
 /* With clients that go on reading and writing, so that something happens. */

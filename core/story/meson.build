@@ -29,6 +29,7 @@ story_lib = static_library (
   'moments/claims.c',
   'moments/consequences.c',
   'moments/drafts.c',
+  'moments/endings.c',
   'moments/moments.c',
   'moments/rounds.c',
   'moments/run-steps.c',

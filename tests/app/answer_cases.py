@@ -2,6 +2,7 @@
 """Loads and runs the scenarios in the folder "answers", whose answers or pictures were wrong."""
 
 import json
+import re
 from pathlib import Path
 
 from command import cli
@@ -38,6 +39,18 @@ def operations(report):
         elif event['kind'] == 'return':
             latest[event['at']][1] = event
     return history
+
+
+def count_in_progress(answer):
+    """Counts the operations that were unfinished at the end, but are not said to have failed."""
+    match = re.search(r'(\d+) (?:is|are) in progress',
+                      answer.get('availability', {}).get('text', ''))
+    return int(match[1]) if match else 0
+
+
+def count_served_in_time(answer):
+    """Counts the operations that were served, in the run or in its continuation."""
+    return answer['availability']['served'] + count_in_progress(answer)
 
 
 def is_success(end):

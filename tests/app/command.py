@@ -34,7 +34,7 @@ class Result:
 def status_of_answer(words, result):
     """The exit status that a report of "run" or "monitor" calls for if no check has failed."""
     judges = words[:1] in [('run',), ('monitor',)] and not any(
-        str(word).startswith(('--save', '--controls', '--no-fail-on-anomaly')) for word in words)
+        str(word).startswith(('--controls', '--no-fail-on-anomaly')) for word in words)
     if not judges:
         return 0
     text = result.bytes.decode(errors='replace')
@@ -47,14 +47,15 @@ def status_of_answer(words, result):
         elif re.search(r'"answer" ?: ?{\s*"result" ?: ?"anomaly-found"|^(Anomaly found|Stuck): ',
                        report, re.M):
             statuses.add(3)
-        elif re.search(r'"kind" ?: ?"no-fault"|^Inconclusive: No scripted fault', report, re.M):
+        elif re.search(r'"answer" ?: ?{\s*"result" ?: ?"inconclusive"|^Inconclusive[.:] ',
+                       report, re.M):
             statuses.add(4)
     return min(statuses - {0}, default=0)
 
 
 def cli(*words, status=None, **options):
     """Status is the expected exit status, or a tuple of acceptable ones. By default, it is 0,
-    unless the report itself states an anomaly, an unsolved exercise or that no fault happened."""
+    unless the report itself states an anomaly or an unsolved exercise, or is inconclusive."""
     options.setdefault('stdout', subprocess.PIPE)
     result = Result(subprocess.run([PROGRAM, *words], stderr=subprocess.PIPE, check=False,
                                    **options))

@@ -6,6 +6,8 @@ import re
 import shlex
 from typing import NamedTuple
 
+from answer_cases import count_in_progress
+
 
 class Win(NamedTuple):
     time: int
@@ -118,9 +120,7 @@ class Replay:
         self.n_jobs = report['counts']['command'] + len(sagas)
         self.n_clients = len(scenario.get('clients', []))
         # Operations that end after the run are not among its events.
-        later = re.search(r'(\d+) after the end',
-                          report['answer'].get('availability', {}).get('text', ''))
-        self.n_later = int(later[1]) if later else 0
+        self.n_in_progress = count_in_progress(report['answer'])
 
     def add_win(self, event):
         node = event['at']

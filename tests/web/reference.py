@@ -39,7 +39,7 @@ def report_on_text(text):
 
 def headline(run):
     """The page leaves out the word Passed, and ends with a full stop."""
-    return run['answer']['text'].removeprefix('Passed: ').removesuffix('.') + '.'
+    return run['answer']['text'].removeprefix('Passed. ').removesuffix('.') + '.'
 
 
 def starter(name, **changes):

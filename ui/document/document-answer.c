@@ -54,7 +54,7 @@ quo_document_forget_experiments (QuoDocument *self)
     return;
   self->answer->depth = QUO_DEPTH_OBSERVED;
   self->answer->recovery = NULL;
-  self->answer->cause = NULL;
+  self->answer->cause = self->answer->subject.cause = NULL;
   self->answer->remedies = NULL;
   quo_document_notify (self, QUO_DOCUMENT_ANSWER);
 }

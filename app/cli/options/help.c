@@ -51,8 +51,8 @@ static const Help pages[] = {
     { "list", "list stale read" } },
   { "new",
     N_ ("Print a small scenario to start from. Every built-in protocol has a starter of the same "
-        "name."),
-    { "new raft", "new last-writer-wins" } },
+        "name. With --from, copy any bundled scenario instead."),
+    { "new raft -o mine.quorate.json", "new --from raft-leader-crash -o copy.quorate.json" } },
   { "script",
     N_ ("Simulate a scenario and write a copy in which the random faults (“chaos”) are "
         "replaced by explicit script actions that you can edit."),

@@ -88,8 +88,9 @@ write_remedy (QuoWebRun *self)
   const QuoRemedy *remedy = quo_document_remedy (self->document, 0);
   gboolean is_requested = quo_document_has_requested_remedies (self->document);
 
-  if (answer == NULL || answer->grade < QUO_GRADE_IMPAIRED
-      || quo_document_is_previewing (self->document))
+  if (answer == NULL || quo_document_is_previewing (self->document))
+    return;
+  if (answer->grade < QUO_GRADE_IMPAIRED && quo_answer_find_disturbance (answer) == NULL)
     return;
   if (remedy != NULL)
     {

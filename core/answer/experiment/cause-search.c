@@ -300,6 +300,7 @@ find_cause (QuoCauseTrials *trials, guint target, const volatile gint *is_cancel
           .repair = quo_suspect_repair_path (suspect),
           .event = quo_suspect_event (suspect),
           .is_chance = cause->is_minimal && is_chance (&search, i),
+          .is_command = suspect->deed != NULL,
         };
 
         g_array_append_val (cause->members, member);

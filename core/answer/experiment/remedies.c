@@ -81,7 +81,7 @@ remedy_new (const RemedySearch *search,
   self->arguments = g_string_free (arguments, FALSE);
   self->label = g_strdup (plan->label);
   self->result = quo_answer_result_ids[after.answer->result];
-  self->service = after.answer->service;
+  self->service = after.answer->observed;
   self->n_messages = after.n_messages;
   quo_remedy_word (self, spec,
                    quo_rerun_find_prevented (rerun, search->before.answer, spec->prevents),
@@ -147,11 +147,16 @@ postpones_problem (RemedySearch *self, QuoRun *rerun)
   return continued == NULL || quo_rerun_has_problem (continued, before);
 }
 
-/* A missing leader and the clients that wait for it are one outage. */
+/* A missing leader and the clients that wait for it are one outage. Service that never returns counts
+ * even if the run is too short to show that as harm. */
 static guint
 count_harms (const QuoAnswer *answer)
 {
-  guint n = 0, of_outage = 0;
+  const QuoRecovery *recovery = answer->recovery;
+  gboolean stops_service = recovery != NULL && quo_answer_count_unserved (answer) > 0
+                           && ((recovery->n_writes > 0 && recovery->n_writes_served == 0)
+                               || (recovery->n_reads > 0 && recovery->n_reads_served == 0));
+  guint n = 0, of_outage = stops_service ? NOTICED_OUTAGE_WEIGHT : 0;
 
   quo_each (const QuoFinding, finding, answer->findings)
     {
@@ -316,27 +321,34 @@ try_for_convergence (RemedySearch *self)
   self->before.answer = whole;
 }
 
+/* Tries the remedies as if the run's problem were harm like @finding, but of @kind. */
+static void
+try_as_harm (RemedySearch *self, const QuoFinding *finding, const QuoFindingKind *kind)
+{
+  const QuoAnswer *whole = self->before.answer;
+  QuoAnswer lesser = *whole;
+  QuoFinding harm = *finding;
+  g_autoptr (GArray) findings = g_array_new (FALSE, FALSE, sizeof (QuoFinding));
+
+  harm.kind = kind;
+  harm.standing = QUO_STANDING_HARM;
+  lesser.main = &harm;
+  lesser.findings = g_array_append_val (findings, harm);
+  g_array_append_vals (findings, whole->findings->data, whole->findings->len);
+  self->before.answer = &lesser;
+  try_declared (self);
+  self->before.answer = whole;
+}
+
 /* No setting may prevent a wrong verdict during a long partition, but one can end it afterwards. */
 static void
 try_for_reunion (RemedySearch *self)
 {
   const QuoAnswer *whole = self->before.answer;
-  QuoAnswer lesser = *whole;
-  QuoFinding split = *whole->main;
 
-  if (split.kind != &quo_kind_wrongly_declared_failed || whole->recovery == NULL
-      || whole->recovery->state != QUO_RECOVERY_STUCK)
-    return;
-
-  g_autoptr (GArray) findings = g_array_new (FALSE, FALSE, sizeof (QuoFinding));
-
-  split.kind = &quo_kind_split_group;
-  lesser.main = &split;
-  lesser.findings = g_array_append_val (findings, split);
-  g_array_append_vals (findings, whole->findings->data, whole->findings->len);
-  self->before.answer = &lesser;
-  try_declared (self);
-  self->before.answer = whole;
+  if (whole->main->kind == &quo_kind_wrongly_declared_failed && whole->recovery != NULL
+      && whole->recovery->state == QUO_RECOVERY_STUCK)
+    try_as_harm (self, whole->main, &quo_kind_split_group);
 }
 
 /**
@@ -353,9 +365,9 @@ quo_run_find_remedies (QuoRun *run, QuoEffort effort, const volatile gint *is_ca
   if (scenario == NULL || !may_have_remedies (run))
     return NULL;
 
-  guint to_prevent = quo_answer_to_prevent (quo_run_answer (run));
-  g_autoptr (QuoReruns) reruns
-    = to_prevent != 0 ? quo_reruns_new (run, effort, is_cancelled) : NULL;
+  const QuoFinding *disturbance = quo_answer_find_disturbance (quo_run_answer (run));
+  gboolean has_problem = disturbance != NULL || quo_answer_to_prevent (quo_run_answer (run)) != 0;
+  g_autoptr (QuoReruns) reruns = has_problem ? quo_reruns_new (run, effort, is_cancelled) : NULL;
 
   if (reruns == NULL)
     return NULL;
@@ -364,7 +376,10 @@ quo_run_find_remedies (QuoRun *run, QuoEffort effort, const volatile gint *is_ca
   RemedySearch search = { measure (run), reruns, quo_run_slowest_round_trip (run),
                           .remedies = remedies, .n_harms = G_MAXUINT };
 
-  try_declared (&search);
+  if (disturbance != NULL)
+    try_as_harm (&search, disturbance, disturbance->kind);
+  else
+    try_declared (&search);
   if (remedies->len == 0)
     try_for_convergence (&search);
   if (remedies->len == 0)

@@ -39,6 +39,7 @@ extern const QuoFindingKind quo_kind_two_primaries;
 
 /* A leader was replaced, and has not learned it or has done no harm. */
 extern const QuoFindingKind quo_kind_deposed;
+extern const QuoFindingKind quo_kind_was_without_quorum;
 
 /* Some operations did not succeed. This one is only an outcome. */
 extern const QuoFindingKind quo_kind_service_interrupted;

@@ -137,6 +137,13 @@ find_effects (GArray *actions, QuoRun *run, guint8 *ret_is_repair)
       if (action != NULL && action->n_times++ == 0)
         action->action = event;
     }
+  quo_each_event (command, trace, QUO_EVENT_COMMAND, 0, QUO_NO_EVENT)
+    {
+      QuoSuspect *action = action_at (actions, trace, command.cause);
+
+      if (action != NULL && action->action == command.cause)
+        action->deed = quo_trace_declaration (trace)->commands[command.what].deed;
+    }
   for (guint i = 0; i < n_spans; i++)
     {
       QuoSuspect *action = action_at (actions, trace, spans[i]->action);
@@ -211,8 +218,8 @@ quo_run_suspects (QuoRun *run)
   find_releases (actions, run);
   g_array_sort (actions, compare_actions);
   quo_each (QuoSuspect, action, actions)
-    if (quo_scenario_fault_name (scenario, action->nth) != NULL && !is_repair[action->nth]
-        && !is_setup (action, run))
+    if ((action->deed != NULL || quo_scenario_fault_name (scenario, action->nth) != NULL)
+        && !is_repair[action->nth] && !is_setup (action, run))
       {
         g_array_append_val (suspects, *action);
         action->path = NULL;

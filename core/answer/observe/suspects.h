@@ -34,6 +34,7 @@ typedef struct
   guint n_times;            /* that it came due */
   const QuoFaultSpan *span; /* its first effect, or NULL */
   guint n_spans;            /* effects of the same kind */
+  const char *deed;         /* of an operator's command, as in QuoCommandSpec; or NULL */
 } QuoSuspect;
 
 GArray *quo_run_suspects (QuoRun *run);

@@ -6,8 +6,11 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
+#include "contract/display-names.h"
 #include "run/index.h"
 #include "scenario/faults.h"
+#include "trace/scan.h"
+#include "trace/text/contents.h"
 #include "json/members.h"
 
 /* More members get only labels, and even more are counted by kind. */
@@ -74,6 +77,7 @@ describe_link (const QuoJson *json)
 static char *
 describe_message_fault (const QuoFaultSpan *span, QuoTrace *trace)
 {
+  g_autofree char *name = quo_message_name_in_prose (trace, span->send);
   char from[32], to[32];
   QuoEvent send;
 
@@ -81,11 +85,9 @@ describe_message_fault (const QuoFaultSpan *span, QuoTrace *trace)
 
   g_autofree char *time = quo_time_format_short (send.time, TIME_DIGITS);
   g_autofree char *amount = quo_time_format_short (span->amount, TIME_DIGITS);
-  g_autofree char *message
-    = g_strdup_printf (_ ("The %s message that %s sent to %s at %s"),
-                       quo_declaration_message (quo_trace_declaration (trace), send.what)->id,
-                       quo_trace_label (trace, send.node, from),
-                       quo_trace_label (trace, send.to, to), time);
+  g_autofree char *message = g_strdup_printf (_ ("The message “%s” that %s sent to %s at %s"), name,
+                                              quo_trace_label (trace, send.node, from),
+                                              quo_trace_label (trace, send.to, to), time);
 
   if (span->kind != QUO_FAULT_DELAY)
     return g_strdup_printf (span->kind == QUO_FAULT_DROP ? _ ("%s was dropped")
@@ -194,7 +196,17 @@ describe_action (const QuoSuspect *self, QuoRun *run)
                                                    : quo_scenario_action_time (scenario, self->nth),
                                                  TIME_DIGITS);
 
-  return g_strdup_printf (_ ("The script asked for “%s” at %s"), text, time);
+  if (self->deed == NULL)
+    return g_strdup_printf (_ ("The script asked for “%s” at %s"), text, time);
+
+  guint32 command = quo_trace_next (trace, QUO_EVENT_COMMAND, self->action);
+  g_autoptr (GString) deed = g_string_new (_ (self->deed));
+  char buffer[32];
+
+  g_string_replace (deed, "{node}",
+                    quo_trace_label (trace, quo_trace_node (trace, command), buffer), 1);
+  /* Translators: a sentence such as “An operator promoted B”, and a time. */
+  return g_strdup_printf (C_ ("deed", "%s at %s"), deed->str, time);
 }
 
 static char *
@@ -251,6 +263,8 @@ name_kind (const QuoSuspect *self, QuoRun *run)
     [QUO_SUSPECT_CHAOS] = NC_ ("fault", "series of random faults"),
   };
 
+  if (self->deed != NULL)
+    return quo_declared_name (quo_scenario_action_id (quo_run_scenario (run), self->nth));
   if (self->kind >= G_N_ELEMENTS (names))
     return quo_scenario_fault_name (quo_run_scenario (run), self->nth);
   return g_dpgettext2 (GETTEXT_PACKAGE, "fault", names[self->kind]);
@@ -264,6 +278,23 @@ add_sentence (GString *text, char *sentence)
   g_free (sentence);
 }
 
+static gboolean
+is_deed (const QuoCauseContext *context, guint nth)
+{
+  return ((const QuoSuspect *) context->suspects->pdata[nth])->deed != NULL;
+}
+
+/* Counts the members from @first on, without what an operator did. */
+static guint
+count_faults (const QuoCauseContext *context, guint first)
+{
+  guint n = 0;
+
+  for (guint i = first; i < context->suspects->len; i++)
+    n += !is_deed (context, i);
+  return n;
+}
+
 /* Returns NULL if there are too many from @first on, or if one has no short label. */
 static char *
 list_labels (const QuoCauseContext *context, guint first)
@@ -274,17 +305,19 @@ list_labels (const QuoCauseContext *context, guint first)
     {
       const QuoSuspect *suspect = context->suspects->pdata[i];
 
-      if (suspect->n_spans != 1 || i - first == LABELLED_MAX)
+      if (is_deed (context, i))
+        continue;
+      if (suspect->n_spans != 1 || count_faults (context, first) > LABELLED_MAX)
         return NULL;
 
       g_autofree char *label = quo_fault_span_label (suspect->span, quo_run_trace (context->run));
 
-      g_string_append_printf (list, "%s%s", i > first ? "; " : "", label);
+      g_string_append_printf (list, "%s%s", list->len > 0 ? "; " : "", label);
     }
   return g_strdup (list->str);
 }
 
-/* Lists or counts the members from @first on. */
+/* Lists or counts the faults from @first on. */
 static char *
 describe_group (const QuoAnswerCause *self, const QuoCauseContext *context, guint first)
 {
@@ -292,13 +325,15 @@ describe_group (const QuoAnswerCause *self, const QuoCauseContext *context, guin
   g_autofree guint *counts = g_new0 (guint, self->members->len + 1);
   g_autofree char *labels = list_labels (context, first);
   g_autoptr (GString) list = g_string_new (labels);
-  guint n = self->members->len - first, n_chance = 0;
+  guint n = count_faults (context, first), n_chance = 0;
 
   for (guint i = first; i < self->members->len; i++)
     {
       const char *kind = name_kind (context->suspects->pdata[i], context->run);
       guint place = 0;
 
+      if (is_deed (context, i))
+        continue;
       if (!g_ptr_array_find_with_equal_func (kinds, kind, g_str_equal, &place))
         {
           place = kinds->len;
@@ -320,14 +355,16 @@ describe_group (const QuoAnswerCause *self, const QuoCauseContext *context, guin
 }
 
 static void
-add_members (GString *text, const QuoAnswerCause *self, const QuoCauseContext *context)
+add_faults (GString *text, const QuoAnswerCause *self, const QuoCauseContext *context)
 {
   for (guint i = 0; i < self->members->len; i++)
     {
       const QuoCauseMember *member = &g_array_index (self->members, QuoCauseMember, i);
       const QuoSuspect *suspect = context->suspects->pdata[i];
 
-      if (suspect->kind != QUO_SUSPECT_BUG && self->members->len - i > NAMED_MAX)
+      if (is_deed (context, i))
+        continue;
+      if (suspect->kind != QUO_SUSPECT_BUG && count_faults (context, i) > NAMED_MAX)
         {
           add_sentence (text, describe_group (self, context, i));
           break;
@@ -380,8 +417,12 @@ quo_answer_cause_word (QuoAnswerCause *self, const QuoCauseContext *context)
   for (guint i = 0; i < n; i++)
     g_array_index (self->members, QuoCauseMember, i).text
       = describe_suspect (context->suspects->pdata[i], context->run);
-  add_members (brief, self, context);
+  add_faults (brief, self, context);
   quo_sentences_append (brief, context->strikes);
+  /* The brief follows a headline, which has told what an operator did. */
+  quo_each (const QuoCauseMember, member, self->members)
+    if (member->is_command)
+      quo_sentences_append (count_faults (context, 0) > 0 ? rest : brief, member->text);
   quo_sentences_append (n == 0 || self->has_moved_client ? brief : rest, self->mechanism);
 
   GString *details = n > 0 || self->mechanism != NULL ? rest : brief;

@@ -133,3 +133,15 @@ quo_finding_word (const QuoFinding *self, QuoRun *run)
     return word_undecided_invariant (self, run);
   return add_reason (self->title, self->sentence);
 }
+
+/* Says which check is undecided or untested, and why. Returns NULL if there is none. */
+char *
+quo_answer_describe_open_check (const QuoAnswer *self, QuoRun *run)
+{
+  const QuoFinding *check = self->open_check;
+
+  if (check == NULL)
+    return NULL;
+  return check->verdict != NULL ? add_reason (check->title, check->sentence)
+                                : quo_finding_word (check, run);
+}

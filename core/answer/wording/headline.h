@@ -7,7 +7,7 @@
 
 G_BEGIN_DECLS
 
-void quo_answer_word (QuoAnswer *self, QuoRun *run, const QuoServiceCount *observed);
+void quo_answer_word (QuoAnswer *self, QuoRun *run);
 void quo_answer_clear_words (QuoAnswer *self);
 
 G_END_DECLS

@@ -147,7 +147,7 @@ quo_commit_read (QuoNode       *node,
 /**
  * quo_commit_refuses:
  * @id: the transaction that the node votes on
- * @is_locked: whether another transaction holds one of its keys
+ * @holder: another transaction that holds one of its keys, or 0
  *
  * Returns: whether the node votes NO, which is then noted
  */
@@ -155,15 +155,15 @@ gboolean
 quo_commit_refuses (QuoNode       *node,
                     QuoCommitSite *self,
                     gint64         id,
-                    gboolean       is_locked)
+                    gint64         holder)
 {
   const QuoCommitOptions *options = quo_node_options (node);
 
-  if (!is_locked && !self->is_refusing
+  if (holder == 0 && !self->is_refusing
       && options->no_voter != (int) quo_node_index (node))
     return FALSE;
 
-  QUO_ANSWERED (node, RULE_KEY_LOCKED, is_locked);
+  QUO_ANSWERED (node, RULE_KEY_LOCKED, holder != 0, holder);
   self->is_refusing = FALSE;
   quo_node_settle_command (node, quo_node_index (node), QUO_MISS_NONE);
   quo_commit_note (node, self->rules->refuse_note, id);

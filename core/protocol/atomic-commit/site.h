@@ -383,7 +383,7 @@ void     quo_commit_read    (QuoNode                    *node,
 gboolean quo_commit_refuses (QuoNode                    *node,
                              QuoCommitSite              *self,
                              gint64                      id,
-                             gboolean                    is_locked);
+                             gint64                      holder);
 
 /* initial.c */
 void quo_commit_read_initial (QuoInitialDisk       *disk,

@@ -90,12 +90,17 @@ write_to_disk (QuoNode          *node,
 
 static gboolean
 is_to_check (QuoNode               *node,
+             QuoCausal             *self,
              const QuoCausalRecord *record,
              const QuoCausalDep    *dep)
 {
-  if (dep->kind == DEP_FURTHER
-      || QUO_BUG (node, RULE_EACH_DEPENDENCY, FAULT_SKIP_DEP_CHECK,
-                  quo_causal_write_operand (node, dep->key, dep->version)))
+  if (dep->kind == DEP_FURTHER)
+    return FALSE;
+  /* A bug changes nothing about a dependency that the node has. */
+  if (quo_causal_keeper (node, self, dep->key) == self->index && quo_causal_has (self, dep->version))
+    return TRUE;
+  if (QUO_BUG (node, RULE_EACH_DEPENDENCY, FAULT_SKIP_DEP_CHECK,
+               quo_causal_write_operand (node, dep->key, dep->version)))
     return FALSE;
 
   return dep->key == record->key
@@ -181,7 +186,7 @@ begin_checks (QuoNode          *node,
 
   quo_each (const QuoCausalDep, dep, record->deps)
     {
-      if (!is_to_check (node, record, dep))
+      if (!is_to_check (node, self, record, dep))
         continue;
 
       guint keeper = quo_causal_keeper (node, self, dep->key);

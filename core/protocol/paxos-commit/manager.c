@@ -74,8 +74,7 @@ quo_paxos_commit_manager_prepare (QuoNode              *node,
   transaction->key = m->key;
   transaction->value = m->value;
   quo_commit_set_phase (node, &state->site, &transaction->base, PHASE_VOTING);
-  if (quo_commit_refuses (node, &state->site, id,
-                          quo_commit_holder (&state->site, m->key) != 0))
+  if (quo_commit_refuses (node, &state->site, id, quo_commit_holder (&state->site, m->key)))
     {
       quo_commit_append (node, &state->site, RECORD_ABORT, &transaction->base);
       quo_commit_set_phase (node, &state->site, &transaction->base, PHASE_ABORTED);

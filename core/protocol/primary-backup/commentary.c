@@ -2,6 +2,7 @@
 
 #include "protocol/commentary.h"
 #include "base/gettext.h"
+#include "contract/conditions.h"
 #include "contract/meaning.h"
 #include "protocol/primary-backup/backup-private.h"
 #include "protocol/primary-backup/rules.h"
@@ -25,6 +26,12 @@ is_superseded (QuoTrace *trace, guint32 step, gint64 key, const char *value)
         *latest = MAX (*latest, note.number);
     }
   return others > own;
+}
+
+static gboolean
+is_asynchronous (const QuoSimConfig *config)
+{
+  return quo_condition_holds (config, "replication=asynchronous");
 }
 
 static const QuoBriefSpec briefs[] = {
@@ -60,6 +67,8 @@ static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, RULE_LEASE_LEFT, N_ ("The old primary's lease may last another {left}") },
   { QUO_BRIEF_QUORUM, RULE_COMMIT,
     N_ ("{node} knows of {holders|# copy|# copies}, and {mode} replication needs {needed}"),
+    .with = RULE_COPIES, .unless = is_asynchronous },
+  { QUO_BRIEF_QUORUM, RULE_COMMIT, N_ ("{node} answers without waiting for a backup"),
     .with = RULE_COPIES },
   { QUO_BRIEF_OBSTACLE, RULE_EARLY, N_ ("Entry {next} must come before entry {index}") },
   { QUO_BRIEF_OBSTACLE, RULE_READ_UNCOMMITTED,

@@ -286,7 +286,7 @@ static const QuoCommandSpec commands[] = {
   [COMMAND_PROMOTE]
     = { "promote", N_("The node starts a failover. It becomes the primary unless another node has "
                       "a more up-to-date log"), { { NULL } },
-        .clauses = { N_("{node} is promoted") } },
+        .clauses = { N_("{node} is promoted") }, .deed = N_("An operator promoted {node}") },
   [COMMAND_CANCEL_WAIT]
     = { "cancel-wait", N_("The primary acknowledges its pending writes without waiting for the "
                           "backups"), { { NULL } }, .is_unsafe = TRUE,
@@ -697,7 +697,7 @@ static const QuoCardSpec card = {
 
 static const QuoDefaultSpec defaults[] = {
   { "options.flush-interval", "60s", QUO_WHEN_CRASH, "flush-interval=0s",
-    N_ ("acknowledged writes are flushed") },
+    N_ ("a crash loses nothing on disk") },
   { "options.restart", "as-primary", QUO_WHEN_CRASH, "restart=as-backup" },
   { "options.replication", "asynchronous", QUO_WHEN_PEERS, "replication=semi-synchronous",
     N_ ("writes wait for a backup") },

@@ -43,7 +43,7 @@ const QuoRemedySpec quo_primary_backup_remedies[] = {
     .needs = "replication=asynchronous",
     .variants = { "replication=in-sync" },
     .prevents = QUO_PREVENTS_LOST_WRITE,
-    .trade_off = N_ ("a write still has only one copy while no backup is in sync"),
+    .trade_off = N_ ("the problem can still occur if every backup lags"),
   },
   {
     .id = "primary-reads",

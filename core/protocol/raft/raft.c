@@ -729,7 +729,7 @@ static const QuoCardSpec card = {
 
 static const QuoDefaultSpec defaults[] = {
   { "options.flush-interval", "60s", QUO_WHEN_CRASH, "flush-interval=0s",
-    N_ ("acknowledged writes are flushed") },
+    N_ ("a crash loses nothing on disk") },
   { "skew", NULL, QUO_WHEN_TRUE_CLOCKS, "reads=lease", N_ ("clocks agree") },
   { NULL },
 };

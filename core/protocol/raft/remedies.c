@@ -41,7 +41,7 @@ const QuoRemedySpec quo_raft_remedies[] = {
     .id = "pre-vote",
     .title = N_ ("PreVote with CheckQuorum"),
     .variants = { "pre-vote=true check-quorum=true" },
-    .prevents = QUO_PREVENTS_NO_LEADER | QUO_PREVENTS_OUTAGE,
+    .prevents = QUO_PREVENTS_NO_LEADER | QUO_PREVENTS_OUTAGE | QUO_PREVENTS_DISRUPTION,
     .trade_off = N_ ("elections need two rounds, and a leader without a majority steps down"),
   },
   {

@@ -38,7 +38,7 @@ count_votes (QuoNode           *node,
   if (transaction->heard.n_marked < quo_node_n_nodes (node) - 1)
     return;
 
-  if (quo_commit_refuses (node, state, transaction->id, FALSE))
+  if (quo_commit_refuses (node, state, transaction->id, 0))
     quo_3pc_decide (node, state, transaction, FALSE);
   else if (quo_node_has_fault (node, FAULT_SKIP_PRECOMMIT))
     quo_3pc_decide (node, state, transaction, TRUE);

@@ -40,7 +40,7 @@ receive_prepare (QuoNode          *node,
   transaction->key = m->key;
   transaction->value = m->value;
   quo_3pc_show (node, state, transaction);
-  if (quo_commit_refuses (node, state, id, quo_commit_holder (state, m->key) != 0))
+  if (quo_commit_refuses (node, state, id, quo_commit_holder (state, m->key)))
     {
       transaction->owes_no = TRUE;
       quo_3pc_decide (node, state, transaction, FALSE);

@@ -16,7 +16,7 @@ static const QuoBriefSpec briefs[] = {
     N_ ("T{id} and T{holder} wait for each other, so T{id} aborts"), .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, RULE_OVERTAKEN,
     N_ ("Another transaction has committed {key} since T{id} began") },
-  { QUO_BRIEF_OBSTACLE, RULE_OBJECTS, N_ ("Another transaction has locked a key of T{id}"),
+  { QUO_BRIEF_OBSTACLE, RULE_OBJECTS, N_ ("T{holder} has locked a key of T{id}"),
     .with = RULE_KEY_LOCKED },
   { QUO_BRIEF_OBSTACLE, RULE_STAY_IN_DOUBT, N_ ("{node} voted YES, so it may not decide alone"),
     .has_conclusion = TRUE },

@@ -129,7 +129,7 @@ count_votes (QuoNode           *node,
       return;
     }
 
-  gboolean objects = quo_commit_refuses (node, &state->site, transaction->id, FALSE);
+  gboolean objects = quo_commit_refuses (node, &state->site, transaction->id, 0);
 
   if (!QUO_CHECK (node, RULE_OWN_VETO, objects))
     QUO_DID (node, RULE_UNANIMOUS);

@@ -25,15 +25,15 @@ send_coordinator (QuoNode       *node,
   quo_2pc_send (node, quo_commit_coordinator (node), message, id);
 }
 
-static gboolean
-is_locked (Quo2pcState             *state,
-           const Quo2pcTransaction *transaction)
+static gint64
+find_holder (Quo2pcState             *state,
+             const Quo2pcTransaction *transaction)
 {
   quo_each (Quo2pcChange, change, transaction->changes)
     if (quo_commit_holder (&state->site, change->key) != 0)
-      return TRUE;
+      return quo_commit_holder (&state->site, change->key);
 
-  return FALSE;
+  return 0;
 }
 
 static void
@@ -209,7 +209,7 @@ receive_prepare (QuoNode          *node,
   transaction->value = m->value;
   quo_2pc_set_changes (node, transaction);
   if (QUO_CHECK (node, RULE_OBJECTS,
-                 quo_commit_refuses (node, &state->site, id, is_locked (state, transaction))))
+                 quo_commit_refuses (node, &state->site, id, find_holder (state, transaction))))
     {
       refuse (node, state, transaction);
       return;

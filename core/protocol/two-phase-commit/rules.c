@@ -105,7 +105,8 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .kind = QUO_RULE_TEST,
     .parent = RULE_OBJECTS,
     .clause = "objection",
-    .says = N_ ("another transaction has locked one of its keys"),
+    .operands = { { "holder", QUO_OPERAND_INT } },
+    .says = N_ ("T{holder} has locked one of its keys"),
     .otherwise = N_ ("it has been told to object"),
   },
 

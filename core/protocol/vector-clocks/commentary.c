@@ -5,6 +5,12 @@
 #include "protocol/vector-clocks/clocks-private.h"
 #include "protocol/vector-clocks/rules.h"
 
+static gboolean
+only_counts (const QuoSimConfig *config)
+{
+  return !quo_clocks_write_values (config);
+}
+
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, RULE_SIBLINGS,
     N_ ("No writer had read the others' values, so {node} keeps all"), .has_conclusion = TRUE },
@@ -15,7 +21,13 @@ static const QuoBriefSpec briefs[] = {
     N_ ("{node} drops “{value}”, because {other} has seen it but no longer holds it"),
     .has_conclusion = TRUE },
   { QUO_BRIEF_RULE, RULE_COUNT,
-    N_ ("{node} takes the maximum of both clocks, and adds 1 to its own entry") },
+    N_ ("{node} takes the maximum of both clocks, and adds 1 to its own entry"),
+    .unless = quo_clocks_write_values },
+  /* Where values have versions, figures and slides show those instead of the clocks. */
+  { QUO_BRIEF_DETAIL, RULE_SEND, N_ ("{node} sends what it holds to {to}"), .is_aside = TRUE,
+    .has_conclusion = TRUE, .unless = only_counts },
+  { QUO_BRIEF_DETAIL, RULE_STAMP, N_ ("{node} has a local event"), .is_aside = TRUE,
+    .has_conclusion = TRUE, .unless = only_counts },
   { 0 },
 };
 

@@ -23,8 +23,8 @@ skews_clocks (const QuoSimConfig *config)
   return FALSE;
 }
 
-static gboolean
-writes_values (const QuoSimConfig *config)
+gboolean
+quo_clocks_write_values (const QuoSimConfig *config)
 {
   return quo_script_has_command (config, 1 << COMMAND_UPDATE | 1 << COMMAND_BLIND)
          || quo_condition_holds (config, "updates!=0");
@@ -155,13 +155,13 @@ const QuoRuleSpec quo_clocks_rules[N_RULES] = {
   [RULE_NO_VALUES] = { .id = "no-values",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender knew of no write: stop"),
-    .feature = writes_values,
+    .feature = quo_clocks_write_values,
     .then = QUO_THEN_STOP,
   },
   [RULE_EACH_VALUE] = { .id = "each-value",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* value that I hold or the message carries:"),
-    .feature = writes_values,
+    .feature = quo_clocks_write_values,
     .operands = { { "value", QUO_OPERAND_NAME, N_ ("value") } },
   },
   [RULE_SHARED] = { .id = "shared",
@@ -203,7 +203,7 @@ const QuoRuleSpec quo_clocks_rules[N_RULES] = {
   },
   [RULE_JOIN] = { .id = "join",
     .line = N_ ("take the maximum of the two version vectors"),
-    .feature = writes_values,
+    .feature = quo_clocks_write_values,
     .operands = { { "versions", QUO_OPERAND_VECTOR, N_ ("writes seen") } },
     .source = DOTS,
   },

@@ -49,3 +49,5 @@ enum
 
 extern const QuoRuleSpec quo_clocks_rules[N_RULES];
 extern const QuoAlgorithm quo_clocks_algorithm;
+
+gboolean quo_clocks_write_values (const QuoSimConfig *config);

@@ -584,11 +584,11 @@ is_brief_enough (const QuoBrief *brief, const QuoAlgorithmStep *step)
 
 /* A detail alone, such as a new candidate's first tally, would hide what the step's note says. */
 static gboolean
-hides_note (QuoBriefReader *self, const QuoBrief *brief, guint32 event)
+hides_note (QuoBriefReader *self, const QuoBrief *brief)
 {
   return brief->spec->kind == QUO_BRIEF_DETAIL && brief->note == QUO_NO_EVENT
          && !brief->spec->has_conclusion
-         && quo_event_first_note (self->trace, event) != QUO_NO_EVENT;
+         && quo_event_first_note (self->trace, brief->step) != QUO_NO_EVENT;
 }
 
 /* Returns the sentence of the step of @event if that is short, or else its conclusion and its brief.
@@ -608,7 +608,7 @@ quo_brief_caption (QuoBriefReader *self, guint32 event, QuoGist *ret_gist)
 
   *ret_gist = brief.gist;
   if (sentence->conclusion == NULL || (has_brief && is_brief_enough (&brief, step)))
-    return has_brief && !hides_note (self, &brief, event) ? g_strdup (brief.text) : NULL;
+    return has_brief && !hides_note (self, &brief) ? g_strdup (brief.text) : NULL;
   if (!is_short && has_brief && brief.spec->has_conclusion)
     return g_strdup (brief.text);
   *ret_gist = is_short ? sentence->gist : sentence->conclusion_gist;

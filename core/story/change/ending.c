@@ -38,8 +38,8 @@ is_in_headline (const QuoComparedRun *side, guint32 event)
 {
   const QuoFinding *outcome = side->answer->subject.outcome;
   const QuoFinding *failure = quo_answer_find (side->answer, &quo_kind_service_interrupted);
-  gboolean names_failure = failure != NULL && side->answer->result == QUO_ANSWER_PASSED
-                           && quo_answer_count_unserved (side->answer) == 1;
+  gboolean names_failure
+    = failure != NULL && side->answer->is_harmless && quo_answer_count_unserved (side->answer) == 1;
 
   return event != QUO_NO_EVENT
          && ((outcome != NULL && outcome->event == event)

@@ -248,7 +248,11 @@ add_cause (EmphasisSearch *self, const QuoHarm *harm)
       add_event (self, quo_trace_cause (self->trace, harm->message));
       return;
     }
-  if (harm->cause == NULL || harm->cause->members->len > FAULTS_MAX)
+  guint n_faults = 0;
+
+  quo_each (const QuoCauseMember, member, harm->cause != NULL ? harm->cause->members : NULL)
+    n_faults += !member->is_command;
+  if (harm->cause == NULL || n_faults > FAULTS_MAX)
     return;
   quo_each (const QuoCauseMember, member, harm->cause->members)
     {

@@ -47,7 +47,7 @@ quo_shape_cause (const QuoStory *story)
   gboolean has_subject
     = answer->asked != NULL || (story->finding != NULL && quo_finding_is_bad (story->finding));
 
-  return !has_subject || story->finding == answer->main ? answer->cause : NULL;
+  return !has_subject || story->finding == answer->main ? answer->subject.cause : NULL;
 }
 
 static gboolean

@@ -16,6 +16,7 @@
 #include "trace/annotations.h"
 #include "trace/consensus.h"
 #include "trace/scan.h"
+#include "trace/text/contents.h"
 #include "trace/text/describe.h"
 
 /* A longer list in a caption says how many items it leaves out. */
@@ -440,27 +441,26 @@ find_step_brief (QuoBriefReader *reader,
 static char *
 message_sentence (QuoTrace *trace, const QuoClaim *claim, const char *from)
 {
-  g_autoptr (GString) message = g_string_new (NULL), to = g_string_new (NULL);
+  g_autofree char *message = quo_message_name_in_prose (trace, claim->event);
+  g_autoptr (GString) to = g_string_new (NULL);
   QuoEvent send;
 
   quo_trace_read (trace, claim->event, &send);
-  quo_describe_arrow (trace, &send, message);
   quo_describe_participant (trace, send.to, to);
   if (claim->kind != QUO_CLAIM_LOSS)
     /* Translators: a message, its sender and its receiver. */
     return g_strdup_printf (claim->kind == QUO_CLAIM_DELAY
                               ? _ ("“%s” from %s to %s is delayed.")
                               : _ ("“%s” from %s to %s is duplicated."),
-                            message->str, from, to->str);
+                            message, from, to->str);
   if (claim->fault == NULL || (claim->fault->kind & QUO_FAULTS_OF_MESSAGE) != 0)
     /* Translators: a message, its sender and its receiver. */
-    return g_strdup_printf (_ ("“%s” from %s to %s is lost."), message->str, from, to->str);
+    return g_strdup_printf (_ ("“%s” from %s to %s is lost."), message, from, to->str);
 
   g_autofree char *fault = quo_fault_span_label (claim->fault, trace);
 
   /* Translators: a message, its sender, its receiver, and a fault such as “B crashed”. */
-  return g_strdup_printf (_ ("“%s” from %s to %s is lost (%s)."), message->str, from, to->str,
-                          fault);
+  return g_strdup_printf (_ ("“%s” from %s to %s is lost (%s)."), message, from, to->str, fault);
 }
 
 static char *

@@ -22,9 +22,6 @@
 /* Between two actions, so many consequences are told, and so many routine moments. */
 #define MOMENTS_MAX 4
 
-/* Nodes that do the same within the time of so many messages share a moment. */
-#define JOIN_HOPS 3
-
 /* So many changes of values are examined. */
 #define CHANGES_MAX 1000
 
@@ -550,7 +547,7 @@ quo_narrator_add_consequences (QuoNarrator *narrator)
     .cards = cards,
     .changes = changes,
     .has_load = quo_run_has_random_load (narrator->run),
-    .join_span = JOIN_HOPS * quo_trace_index_typical_flight (narrator->index),
+    .join_span = quo_narrator_join_span (narrator),
     .told_rules = told_rules,
   };
   guint first = narrator->drafts->len;

@@ -17,6 +17,9 @@
 /* The length of a statement that has no template. */
 #define STATEMENT_WORDS 8
 
+/* Nodes that do the same within the time of so many messages share a moment. */
+#define JOIN_HOPS 3
+
 void
 quo_moment_draft_free (gpointer draft)
 {
@@ -273,6 +276,12 @@ is_followed_up (const QuoNarrator *self, const QuoMomentDraft *draft, guint32 ev
         && involves_node (self, draft, quo_trace_node (self->trace, other->moment.event)))
       return TRUE;
   return FALSE;
+}
+
+QuoTime
+quo_narrator_join_span (const QuoNarrator *self)
+{
+  return JOIN_HOPS * quo_trace_index_typical_flight (self->index);
 }
 
 /* Joins the latest draft to one that says the same of another node at most @span earlier, which is

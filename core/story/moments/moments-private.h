@@ -59,6 +59,7 @@ QuoMomentDraft *
 quo_narrator_add_claim (QuoNarrator *self, const QuoClaim *claim, gboolean explains);
 QuoMomentDraft *quo_narrator_find (const QuoNarrator *self, guint32 event);
 QuoMomentDraft *quo_narrator_find_step (const QuoNarrator *self, guint32 event);
+QuoTime quo_narrator_join_span (const QuoNarrator *self);
 gboolean quo_narrator_join_last (QuoNarrator *self, QuoTime span);
 
 /* turns.c */
@@ -68,6 +69,9 @@ QuoMomentDraft *quo_narrator_tell_fault (QuoNarrator *self, const QuoFaultSpan *
 
 /* consequences.c */
 void quo_narrator_add_consequences (QuoNarrator *narrator);
+
+/* endings.c */
+void quo_narrator_add_endings (QuoNarrator *self);
 
 /* rounds.c */
 void quo_narrator_add_rounds (QuoNarrator *self);

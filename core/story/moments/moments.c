@@ -332,6 +332,7 @@ narrate (QuoRun *run)
       quo_narrator_add_idle_rounds (&self);
       quo_narrator_add_consequences (&self);
     }
+  quo_narrator_add_endings (&self);
   if (find_concurrent_pair (&self) != NULL)
     tell_finding (&self, find_concurrent_pair (&self));
   return finish_narrating (&self);

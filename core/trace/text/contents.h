@@ -11,6 +11,7 @@ gint64 quo_message_epoch (const QuoDeclaration *declaration, const QuoEvent *mes
 const char *quo_message_body (QuoTrace *trace, const QuoEvent *message);
 void quo_message_describe_field (QuoTrace *trace, const QuoEvent *message, guint nth, GString *out);
 char *quo_message_name (QuoTrace *trace, guint32 send);
+char *quo_message_name_in_prose (QuoTrace *trace, guint32 send);
 gboolean quo_message_has_name (QuoTrace *trace, guint32 event, gint64 name);
 void quo_message_describe_briefly (QuoTrace *trace,
                                    const QuoEvent *send,

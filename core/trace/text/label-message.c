@@ -359,6 +359,20 @@ quo_message_name (QuoTrace *trace, guint32 send)
   return g_strdup (head->str);
 }
 
+/* Returns the name by which every sentence calls a message: its vector, if it has no other label. */
+char *
+quo_message_name_in_prose (QuoTrace *trace, guint32 send)
+{
+  g_autofree char *name = quo_message_name (trace, send);
+  g_autoptr (GString) text = g_string_new (name);
+  QuoEvent event;
+
+  quo_trace_read (trace, send, &event);
+  if (text->len == 0)
+    quo_describe_arrow (trace, &event, text);
+  return g_strdup (text->str);
+}
+
 /* Like quo_describe_message_parts(), but without the transaction's number and its values. */
 void
 quo_message_describe_briefly (QuoTrace *trace, const QuoEvent *send, GString *head, GString *detail)

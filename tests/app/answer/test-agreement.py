@@ -90,7 +90,9 @@ def sweep_agrees(path, models, run):
     report = cli('sweep', path, '--seed', str(run['seed']), '-j1', '--failed', '-fjson', '--set',
                  'expect=' + ','.join(map(json.dumps, variants)), '--no-fail-on-anomaly',
                  status=ANY_VERDICT).json
-    same(report['passed'] + report.get('undecided-reason', '').startswith('No scripted fault'), 1)
+    # A model that holds trivially is not tested, and neither is a fault that does not happen.
+    is_untested = re.search('^No scripted fault| not exercised', report.get('undecided-reason', ''))
+    same(report['passed'] + bool(is_untested), 1)
     same(report['runs'], len(variants))
 
 

@@ -144,10 +144,7 @@ def commands_agree(case):
     junit = cli('run', case.path, LENIENT, '-f', 'junit', status=ANY)
     same(run.status, 3 if is_found else junit.status)
     monitor = cli('monitor', case.path, FLAG, '-f', 'json', status=ANY)
-    has_failed_by_harm = result == 'failed' and any(kind != 'expectation'
-                                                    for kind, _ in harm_of(run.json))
-    same((monitor.status == 3, harm_of(monitor.json)),
-         (is_found or has_failed_by_harm, harm_of(run.json)))
+    same((monitor.status, harm_of(monitor.json)), (run.status, harm_of(run.json)))
     sweep = cli('sweep', case.path, '--seed', str(run.json['seed']), FLAG, '-f', 'json', status=ANY)
     swept = {(each['kind'], each['title']) for each in sweep.json['anomalies']['kinds']}
     if result == 'failed':

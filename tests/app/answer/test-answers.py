@@ -122,7 +122,7 @@ def what_was_not_tested_is_said():
                '{"model": "monotonic-writes"}]').out
     contains(text, 'did not exercise monotonic-writes')
     text = cli('run', STALE, '--set', 'expect=[{"model": "eventual"}]', '--set', 'until=250ms',
-               status=3).out
+               status=4).out
     assert text.startswith('Inconclusive'), text
     contains(flat(text), 'Eventual consistency is undecided', 'add “ending”')
 
@@ -179,7 +179,7 @@ def strong_is_a_model_everywhere():
             (3, 'run', 'strong.json'), (3, 'check', STALE, '-m', 'strong'),
             (3, 'run', STALE, '--set', 'expect=[{"model": "strong"}]'),
             (3, 'sweep', 'strong.json', '--seeds', '1..2', '--failed'),
-            (0, 'sweep', STALE, '--seed', '1', '--failed', '--set', 'expect.0.model=strong'),
+            (3, 'sweep', STALE, '--seed', '1', '--failed', '--set', 'expect.0.model=strong'),
             (3, 'search', STALE, '--for', 'strong', '--runs', '5'), (0, 'describe', 'strong'),
             (0, 'export', STALE, '--view', 'history', '-m', 'strong', '-o', 'strong.svg')):
         contains(cli(*words, status=status).err, '“strong” is taken to mean “linearizable”')

@@ -265,13 +265,13 @@ def an_untested_incident_does_not_pass():
     def bounded(within):
         return {**eviction(200), 'expect': [{'model': 'bounded-staleness', 'within': within}]}
     for scenario, status, is_unexercised, expected in [
-            (replica, 3, True, ['redirected']),
+            (replica, 4, True, ['redirected']),
             (changed(replica, {'options': {'reads': 'local'}}), 3, False, []),
             (changed(replica, {'options': {'reads': 'primary'}}), 0, False, []),
             ({**replica, 'clients': [{'id': 'a', 'read-from': 'A'}]}, 0, False, []),
-            (alone, 3, True, ['no-participant']),
+            (alone, 4, True, ['no-participant']),
             ({**alone, 'nodes': ['A', 'B']}, 3, False, []),
-            (bounded('5s'), 3, True, []), (bounded('700ms'), 0, False, []),
+            (bounded('5s'), 4, True, []), (bounded('700ms'), 0, False, []),
             (bounded('100ms'), 3, False, [])]:
         result = run(scenario, status, '--no-fail-on-anomaly')
         same(result['expectations'][0]['unexercised'], is_unexercised)

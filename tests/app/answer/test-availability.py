@@ -7,7 +7,7 @@ from collections import Counter
 
 import generator
 import tap
-from answer_cases import MS, harms, is_success, load, operations, run
+from answer_cases import MS, count_served_in_time, harms, is_success, load, operations, run
 from command import contains
 from tap import same
 
@@ -69,18 +69,19 @@ def check_counts(scenario):
     same(service['operations'], n_due)
     same(report['measures']['operations-ok']['max'], n_succeeded)
     assert service['queued'] <= n_due - len(history), service
-    assert n_succeeded <= service['served'] <= n_succeeded + n_due - service['queued'] - sum(
-        end is not None for _, end in history), service
-    assert service['served'] == n_due or report['answer']['grade'] != 'good', report['answer']
-    if recovery['state'] == 'unknown' or service['queued'] > 0:
+    same(service['served'], n_succeeded)
+    n_served = count_served_in_time(report['answer'])
+    assert n_served == n_due or report['answer']['grade'] != 'good', report['answer']
+    if recovery['state'] == 'unknown' or 'queued and did not begin' in service.get('text', ''):
         return 'backlog'
     ended = [{**client, 'workload': {**client['workload'], 'stop': scenario['until']}}
              for client in scenario['clients']]
     until = f'{recovery["watched-until"] - 1}ns'
     longer = {**scenario, 'clients': ended, 'until': until, 'limits': {'time': until}}
     whole = operations(run(longer, '--events=all'))
-    same((len(whole), sum(is_success(end) for _, end in whole)), (n_due, service['served']))
-    wait = longest_wait(whole, due) if all(end for _, end in whole) else None
+    same((len(whole), sum(is_success(end) for _, end in whole)), (n_due, n_served))
+    has_ended = len(history) == n_due and all(end for _, end in history)
+    wait = longest_wait(history, due) if has_ended else None
     if wait is None:
         return 'counts'
     same(service['longest-wait'], wait)

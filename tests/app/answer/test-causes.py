@@ -19,6 +19,7 @@ from tap import same
 APP = Path(__file__).resolve().parents[1]
 FAULTS = ('crash', 'pause', 'partition', 'isolate', 'cut', 'drop', 'delay', 'hold', 'duplicate',
           'skew', 'lose-disk', 'set-link', 'loss')
+DISTURBANCES = ('disrupted-leader', 'wrongly-suspected')
 ABOUT_NODES = ('in-doubt', 'was-in-doubt', 'starved', 'failure-undetected')
 
 # The facts of each member, and a part of the mechanism.
@@ -39,7 +40,7 @@ KNOWN = {
     'slow-clock': (['B, clock, 30 s, behind'], 'whose timestamp is 105 ms'),
     'standby-down': (['B, crash, 1 s'], 'needs at least 2'),
     'tombstone': (['E, isolat, 1 s'], 'tombstone for x expired'),
-    'two-primaries': (['partition, A | B, 150 ms'], 'deleted 1 entry'),
+    'two-primaries': (['partition, A | B, 150 ms', 'promoted B, 200 ms'], 'deleted 1 entry'),
 }
 
 
@@ -79,7 +80,7 @@ def failures(report):
     if recovery['state'] not in ('settled', 'stuck'):
         return service['operations'] - service['served'] - service['pending'], 0
     probes = recovery['probes']
-    return (service['operations'] - service['served'],
+    return (service['operations'] - answer_cases.count_served_in_time(report['answer']),
             sum(probes[kind] - probes[f'{kind}-served'] for kind in ('reads', 'writes')))
 
 
@@ -93,8 +94,9 @@ def is_other_work(main, other):
 def recurs(original, report):
     main = original['findings'][0]
     if main['standing'] not in ('harm', 'violated'):
-        if failures(original) == (0, 0):
-            return any(each['kind'] == 'two-primaries' for each in report['findings'])
+        kinds = [each['kind'] for each in original['findings'] if each['kind'] in DISTURBANCES]
+        if kinds and not failures(original)[0]:
+            return any(each['kind'] == kinds[0] for each in report['findings'])
         which = 0 if failures(original)[0] else 1
         return failures(report)[which] >= failures(original)[which]
     nodes = set(main['nodes'][:1] if main['kind'] in ABOUT_NODES else [])
@@ -119,8 +121,9 @@ def verify(scenario, *words):
     assert every >= {f'network.{key}' for key in ('loss', 'duplicate')
                      if scenario.get('network', {}).get(key)}
     if match := re.search(r'Without this cause, (\d+) of (\d+)', cause['text']):
-        service = run(without(scenario, paths(members)))['answer']['availability']
-        same((int(match[1]), int(match[2])), (service['served'], service['operations']))
+        other = run(without(scenario, paths(members)))['answer']
+        same((int(match[1]), int(match[2])),
+             (answer_cases.count_served_in_time(other), other['availability']['operations']))
     main = report['findings'][0] if report['findings'] else {}
     if main.get('standing') == 'violated' and 'decision' in cause and 'event' in main:
         assert cause['decision'] <= main['event'], cause['text']
@@ -184,7 +187,7 @@ def only_the_settings_of_the_mechanism_are_named():
         ('raft-stale-read', 'the setting “reads” (local)', 'timeout'),
         ('practice-degrade-cache', 'the setting “fallback”', 'not set'),
         ('two-phase-commit-coordinator-crash', 'C crashed', 'setting'),
-        ('gossip-direct-mail', 'Nothing repairs an update', '='),
+        ('gossip-direct-mail', 'Nothing repairs an update', 'setting'),
         ('course/quorums', '“read quorum” (2), “write quorum” (3)', 'level'),
         (answer_cases.path_of('one-region'), 'R + W ≤ N (1 + 2 ≤ 3)', 'region'),
         (answer_cases.path_of('uncommitted-read'), 'the setting “visibility” (immediate)', 'reads'),

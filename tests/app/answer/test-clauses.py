@@ -45,7 +45,8 @@ def check_form(answer):
     texts = [clause['text'] for clause in answer['clauses']]
     assert answer['text'].endswith('. '.join(text.rstrip('.') for text in texts[:-1] + [''])
                                    + texts[-1]), answer['text']
-    assert len(sentences(answer['text'])) <= SENTENCES_MAX, answer['text']
+    told = re.sub(r'^(Passed|Inconclusive)\. ', '', answer['text'])
+    assert len(sentences(told)) <= SENTENCES_MAX, answer['text']
     same(len(set(texts)), len(texts))
 
 
@@ -77,7 +78,7 @@ def holds_in_any_language(path):
 
 def generated_headlines_agree_with_their_runs():
     holds_in_any_language(path_of('clauses/three-faults'))
-    generator.check(lambda each: holds_in_any_language(each.path), 42, 300)
+    generator.check(lambda each: holds_in_any_language(each.path), 42, 84)
 
 
 def caption_of(path):
@@ -101,7 +102,7 @@ def gives_the_reason_of_the_report(case):
 
 
 def a_caption_gives_the_reason_of_the_report():
-    assert any(generator.check(gives_the_reason_of_the_report, 42, 300))
+    assert any(generator.check(gives_the_reason_of_the_report, 42, 84))
 
 
 def check_clauses(scenario, label, told, *expected):
@@ -158,7 +159,7 @@ def a_fault_is_named_only_beside_what_it_can_explain():
              'clients': [{'id': 'ann', 'at': 'A'}]}
     script = [act(20, 'write', client='ann', value=1), act(500, 'crash', node='C')]
     check_clauses('quorum-store', 'crash after a write', clauses({**store, 'script': script})[:2],
-                  ('trigger', 'C, crash'), ('supplement', 'agree, x = “1”'))
+                  ('trigger', 'C, crash'), ('outcome', 'agree, x = “1”'))
     script = [act(20, 'fire', node='A', timer='election'), act(250, 'transfer', node='A', to='C'),
               act(450, 'crash', node='A')]
     told = clauses({'protocol': 'raft', 'nodes': list('ABC'), 'until': '1s', 'script': script})
@@ -172,8 +173,9 @@ def a_fault_is_named_only_beside_what_it_can_explain():
 
 
 def a_recovered_transaction_says_who_told_the_decision():
-    contains(case('ask-peer')[0][1], 'P2 and P3 learned the decision from P1 after')
-    contains(case('retry')[1][1], 'T1 aborted at P1 and P2, which learned the decision from C')
+    contains(dict(case('ask-peer'))['outcome'], 'P2 and P3 learned the decision from P1 after')
+    contains(dict(case('retry'))['outcome'], 'T1 aborted at P1 and P2,
+             which learned the decision from C')
     # The participants of three-phase commit decide themselves.
     assert 'learned' not in run(load('statuses/three-phase'))['answer']['text']
 

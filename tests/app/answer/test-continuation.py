@@ -10,6 +10,7 @@ from pathlib import Path
 
 import generator
 import protocol_table
+from answer_cases import count_served_in_time
 from command import cli, contains, run_claims
 from tap import same
 
@@ -99,7 +100,7 @@ def confirm_repair(scenario, found, *repairs):
 def prediction(answer):
     found, service = answer['recovery'], answer['availability']
     return (found['state'], found['state'] == 'settled' and found.get('settled'),
-            service['served'], service['operations'])
+            count_served_in_time(answer), service['operations'])
 
 
 def damage(report, key):

@@ -402,7 +402,7 @@ KNOWN = {
     'healthy-commit': ('transactions', 'outcome', '54 transactions committed, 8 aborted', ''),
     'never-heals': ('leader', 'outcome', 'D replaced A as leader', ''),
     'wrong-repair': ('committed', 'outcome', 'T1 committed at C, P1 and P2', ''),
-    'wrong-fault': ('no-service', 'harm', 'write x = 1', '(100 % message loss)'),
+    'wrong-fault': ('service-interrupted', 'outcome', 'write x = 1', '(100 % message loss)'),
 }
 
 

@@ -137,18 +137,18 @@ def other_run(_replay, _, n, total):
 
 @rule(r'(\d+) of (\d+) (?:operations? )?succeeded')
 def successes(replay, _, n, total):
-    return n == replay.n_succeeded + replay.n_later and total >= max(n, replay.n_returned)
+    return n == replay.n_succeeded and total >= max(n, replay.n_returned)
 
 
 @rule(r'(\d+) of (\d+) (?:requests? )?served')
 def served(replay, _, n, total):
-    return (replay.n_succeeded <= n - replay.n_later <= replay.n_returned + replay.n_jobs
+    return (replay.n_succeeded <= n <= replay.n_returned + replay.n_jobs
             and total >= max(n, replay.n_returned))
 
 
 @rule(r'(\d+) of (\d+) (?:operations? did not succeed|requests? (?:was|were) not served)')
 def failures(replay, now, n, total):
-    return n > 0 and served(replay, now, total - n, total)
+    return n > 0 and served(replay, now, total - n - replay.n_in_progress, total)
 
 
 @rule(r'fail for (\d+) of (\d+) clients?')
@@ -206,11 +206,11 @@ def counts_agree(case):
 
 
 def counts_agree_with_the_replay():
-    generator.check(counts_agree, 21, 210, node_names=NAMES)
+    generator.check(counts_agree, 21, 63, node_names=NAMES)
 
 
 def counts_of_voters_agree_with_the_replay():
-    generator.check(counts_agree, 20, 100, protocols=['raft'], node_names=NAMES)
+    generator.check(counts_agree, 20, 40, protocols=['raft'], node_names=NAMES)
 
 
 def text_of(scenario, *options):

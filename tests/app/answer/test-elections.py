@@ -24,7 +24,7 @@ SIDES = {'protocol': 'raft', 'until': '3s', 'nodes': NODES, 'script': [
     {'at': '300ms', 'do': 'crash', 'node': 'A'}]}
 REASONS = {
     'lost-election': "S3 was not elected in term 3: S1, S4 and S5 refused, because S3's last log "
-                     'term is lower (2 against 3), but the system settles',
+                     'term is lower (2 against 3), but the system is still settling',
     'split-vote': 'split the vote in term 13, because all servers have the same '
                   'election timeout',
     'behind': "S2, S3 and S4 refused, because S5's log has the same last term but is shorter "

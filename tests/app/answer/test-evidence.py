@@ -12,7 +12,7 @@ from tap import same
 
 SECOND = 10**9
 # The exit status of "run" for an expectation that is not met, because it is undecided.
-UNDECIDED = 3
+UNDECIDED = 4
 NOUNS = {'linearizable': 'Linearizability', 'read-your-writes': 'Read your writes',
          'monotonic-reads': 'Monotonic reads'}
 
@@ -198,7 +198,8 @@ def unfinished_operations_are_counted():
                 {'at': '5s', 'do': 'read', 'client': 'pool'}], expect=[{'model': 'linearizable'}])
     report = text('run', file)
     # The workload offers 24 operations in its 6 s, and the script one more.
-    contains(report, 'Anomaly found', 'No write succeeds', '5 of 25 operations succeeded')
+    contains(report, 'Anomaly found', 'No write succeeds',
+             '4 of 25 operations succeeded; 1 is in progress')
     assert 'response' not in report, report
     contains(text('run', file, '--verbose'), 'script action 2 is still queued',
              'pool was still waiting')

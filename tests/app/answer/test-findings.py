@@ -16,7 +16,7 @@ from tap import same
 ANY = (0, 3, 4)
 UNSERVED = (r'(.* was truncated from the log of \w+\. )?\w+ got no result'
             r'|\d+ of \d+ operations did not succeed')
-RESULTS = 'Passed|Failed|Inconclusive|Stuck|Anomaly found|Anomaly reproduced'
+RESULTS = 'Passed|Failed|Inconclusive|Not checked|Stuck|Anomaly found|Anomaly reproduced'
 DENIALS = {'two-leaders': ('split brain 0', 'Periods with two leaders: 0'),
            'no-convergence': ('no convergence 0', 'Periods of divergence: 0'),
            'lost-write': ('lost write 0',), 'wrong-value': ('lost write 0',)}
@@ -66,7 +66,7 @@ def allowed_results(report):
         return {'anomaly-reproduced'}
     if is_bad:
         return {'anomaly-found'}
-    return {'passed'} if expectations else {'passed', 'inconclusive'}
+    return {'passed'} if expectations else {'passed', 'unchecked'}
 
 
 def run_states_the_result():
@@ -98,7 +98,9 @@ def the_monitor_agrees():
         same(report['findings'], findings)
         assert all(len(line) <= 80 for line in text.splitlines()), text
         contains(flat(text), *(flat(each['text']) for each in findings
-                               if each['standing'] in ('harm', 'outcome')))
+                               if each['standing'] in ('harm', 'outcome')
+                               and (each['kind'] != 'not-yet-converged'
+                                    or 'still settling' not in flat(text))))
         assert not repeats_a_cause(text), text
         for harm in (each for each in findings if each['standing'] == 'harm'):
             # The counts end with the run, so they do not deny harm in its continuation.
@@ -118,12 +120,11 @@ def the_monitor_agrees():
 
 def the_monitor_notes_an_anomaly_beside_an_unmet_expectation():
     case, = generator.saved(931002)
-    contains(flat(cli('monitor', case.path, '--fail-on-alert', '--no-fail-on-anomaly').out),
+    contains(flat(cli('monitor', case.path, '--no-fail-on-anomaly', status=3).out),
              'Failed: ', 'Alerts: 0 (the anomaly above raises none)')
-    cli('monitor', case.path, status=3)
     unmet = write_variant('unmet.json', 'healthy-causal.json',
                           expect=[{'model': 'causal', 'verdict': 'violated'}])
-    contains(cli('monitor', unmet, '--fail-on-anomaly').out, 'Failed: ', 'Alerts: 0\n')
+    contains(cli('monitor', unmet, status=3).out, 'Failed: ', 'Alerts: 0\n')
 
 
 def the_figure_agrees():
@@ -132,7 +133,7 @@ def the_figure_agrees():
         main = report['findings'][0]
         # A figure has no conclusion if there is only the sum of the checks to state.
         if main['kind'] != 'run':
-            sentence = re.sub(f'^({RESULTS}): ', '', report['answer']['text'])
+            sentence = re.sub(f'^({RESULTS})[:.] ', '', report['answer']['text'])
             # A figure has the cause instead of the count of its faults.
             if re.search(r'\d+ [a-z ]+ caused this$', sentence):
                 sentence = sentence.rsplit('. ', 1)[0]
@@ -194,7 +195,7 @@ def has_result(file, result, *parts):
 
 def is_a_plain_pass(file):
     text = cli('run', file).out
-    assert text.startswith('Passed: ') and 'Caveat' not in text, text
+    assert text.startswith('Passed. ') and 'Caveat' not in text, text
     assert 'lineariz' not in text.lower(), text
 
 

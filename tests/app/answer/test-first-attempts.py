@@ -169,11 +169,6 @@ ATTEMPTS = {
         PARTLY, 'no read succeeded after the first fault',
         database('linearizable', write(100, 'a'), read(300, 'b'), FAILOVER[1],
                  replication='asynchronous', fail_over_loss='accepted')),
-    'timescale/docs#2751': (
-        ANOMALY, '2 of 3 operations succeeded',
-        database('read-your-writes', write(100, 'a'), read(300, 'a'), act(500, 'crash', node='B'),
-                 read(600, 'a'), clients=[{**REPLICA[0], 'staying': True}], reads='local',
-                 execution_time='0s')),
 }
 
 
@@ -188,9 +183,19 @@ def is_no_plain_pass(report):
     assert run(content, '--verbose').out.startswith(result)
     same([each['kind'] for each in found['caveats'][:1]], [] if head == ANOMALY else [head])
     if head == DEFAULTS:
-        again = cli(*shlex.split(re.search('Next: quorate-cli (.*)', text)[1]), status=(0, 3)).out
-        assert again.startswith(('Failed', 'Anomaly found', 'Stuck',
-                                 'Inconclusive: The replicas still differ')), again
+        again = cli(*shlex.split(re.search('Next: quorate-cli (.*)', text)[1]), status=(3, 4)).out
+        assert again.startswith(('Failed', 'Anomaly found', 'Stuck', 'Inconclusive. ')), again
+        assert not again.startswith('Inconclusive') or 'still differ' in flat(again), again
+
+
+def a_failed_read_is_no_plain_pass():
+    """This is timescale/docs#2751."""
+    content = database('read-your-writes', write(100, 'a'), read(300, 'a'),
+                       act(500, 'crash', node='B'), read(600, 'a'), reads='local',
+                       clients=[{**REPLICA[0], 'staying': True}], execution_time='0s')
+    answer = run(content, '-fjson', status=0).json['answer']
+    same((answer['grade'], answer['text'].startswith('Passed')), ('impaired', False))
+    contains(answer['availability']['text'], '2 of 3 operations succeeded')
 
 
 def a_sound_design_passes():
@@ -208,7 +213,10 @@ def a_sound_design_passes():
                   propagation='nothing', time_to_live='1s'),
             lock(fencing=True)):
         text = run(content).out
-        assert text.startswith('Passed: ') and 'Caveat' not in text, text
+        assert text.startswith('Passed. ') and 'Caveat' not in text, text
+
+
+KEPT_DISK = 'assumes that a crash loses nothing on disk', 'lose-disk'
 
 
 def a_pass_states_what_it_assumes():
@@ -216,9 +224,9 @@ def a_pass_states_what_it_assumes():
     contains(flat(run(cache(SECOND, read(100), write(105), read(3000), propagation='invalidate',
                             time_to_live='10m')).out),
              'Caveat: No invalidation was sent while a value was on its way')
-    contains(flat(cli('run', 'raft-leader-crash').out), 'crashes keep the disk (lose-disk)')
+    contains(flat(cli('run', 'raft-leader-crash').out), *KEPT_DISK)
     text = flat(run(database('read-your-writes', *RESTART, nodes='A', flush_interval='0s')).out)
-    contains(text, 'Passed', 'crashes keep the disk (lose-disk)')
+    contains(text, 'Passed', *KEPT_DISK)
     assert 'flushed' not in text and 'message' not in text, text
 
 
@@ -261,7 +269,7 @@ def caveats_agree_with_the_events():
     seen = set()
     for seed in range(60):
         report = run(random_scenario(random.Random(seed)), '-fjson', '--events=all',
-                     status=(0, 3)).json
+                     status=(0, 3, 4)).json
         events = report['events']
         calls, spans = {}, []
         for event in events:
@@ -344,7 +352,7 @@ def a_third_copy_does_not_restart_a_divergence():
                  [write(100, value='old'), read(500, 'a'), write(1000), read(7000, 'b')],
                  [{'id': 'w', 'at': 'db'}, {'id': 'a', 'at': 'A'}, {'id': 'b', 'at': 'B'}],
                  propagation='nothing', time_to_live='10m'), status=(0, 3, 4))
-    contains(cli('monitor', 's.json', status=(0, 3)).out,
+    contains(cli('monitor', 's.json', status=4).out,
              'since 1.001 s, key x has had “new” on db but “old” on A')
 
 
@@ -374,6 +382,7 @@ def everyday_words_are_understood():
 
 sys.exit(run_claims('first-attempts', [
     *((is_no_plain_pass, report) for report in ATTEMPTS), a_sound_design_passes,
+    a_failed_read_is_no_plain_pass,
     a_stampede_needs_overlapping_reads, a_promotion_that_defers_is_named,
     a_stale_entry_has_its_cause, a_pass_states_what_it_assumes, reports_name_what_happened,
     an_unfinished_wait_exceeds_its_bound, caveats_agree_with_the_events,

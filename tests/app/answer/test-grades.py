@@ -66,8 +66,7 @@ def a_starter_is_green_until_all_nodes_crash(name):
         crash = {'at': at, 'do': 'crash', 'node': '@all'}
         report = run({**scenario, 'script': [*scenario['script'], crash]})
         assert report['answer']['grade'] != 'good', report['answer']
-        # A probe alone is no harm, but it confirms the outage that the script has met.
-        assert harms(report) or at != '1ms', report['answer']
+        assert not report['answer']['text'].startswith('Passed'), report['answer']
         same(report['answer']['recovery']['state'], 'stuck')
 
 
@@ -244,7 +243,7 @@ def an_unfinished_check_is_not_green():
 
 def the_monitor_fails_for_an_unexpected_violation():
     path = CASES / 'resurrection.quorate.json'
-    cli('monitor', path, '--no-fail-on-anomaly', status=0)
+    cli('monitor', path, '--no-fail-on-anomaly', status=3)
     cli('monitor', path, status=3)
     cli('monitor', CASES / 'long-run.quorate.json', '--fail-on-anomaly', '--set=until=2s',
         '--set=expect=[{"model": "linearizable"}]', status=3)

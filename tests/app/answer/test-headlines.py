@@ -23,8 +23,8 @@ CASES = {
     'named-events': ('passed', 'good', 'Passed, e11, e21, concurrent, 2'),
     'rescued': ('passed', 'impaired', 'T1, commit, P2 and P3, from P1, 540 ms, C, crash, 1 of 1'),
     'two-partitions': ('passed', 'impaired',
-                       'partition, D and E, 99 ms, differ, “20” on A, “10” on D, 2 of 2'),
-    'two-primaries': ('passed', 'impaired', 'A, isolat, primary, B, 2 of 2'),
+                       'partition, D and E, 99 ms, A and B, differ, “20” on A, “10” on D'),
+    'two-primaries': ('anomaly-found', 'impaired', 'Anomaly, A, isolat, primary, B'),
     'two-rumours': ('passed', 'good', 'Passed, news = “bye”, 12 nodes, 820 ms, round 8, “hello”'),
     'wiped-disks': ('failed', 'wrong', 'Failed, x = “1”, 641 ms, lost, 3 faults'),
 }
@@ -126,7 +126,8 @@ def two_primaries_are_those_that_acknowledge_writes():
         report = run(scenario)
         assert (find(report, 'two-primaries') is not None) == are_split, scenario
         if are_split:
-            same((report['answer']['result'], report['answer']['grade']), ('passed', 'impaired'))
+            same((report['answer']['result'], report['answer']['grade']),
+                 ('anomaly-found', 'impaired'))
         n_found += are_split
     assert n_found > 0
 
@@ -209,10 +210,10 @@ def an_overwritten_entry_is_named():
 
 
 def an_isolated_node_is_not_said_to_serve():
-    text = run(load('aftermath/isolated'))['answer']['text']
-    assert 'serve' not in text, text
-    transcript.check('isolated', 'headline', text,
-                     'Passed, isolat, agree, differ, “8” on A and B, “7” on C, 2 of 2')
+    answer = run(load('aftermath/isolated'))['answer']
+    assert 'serve' not in answer['text'], answer['text']
+    transcript.check('isolated', 'headline', answer['text'], 'Passed, C, isolat, 2 of 2')
+    contains(answer['recovery']['text'], 'C stays behind')
 
 
 def a_spread_that_misses_nodes_is_dated_by_the_end():
@@ -289,7 +290,7 @@ def a_node_that_lost_the_update_is_named():
                    act(20, 'update', node='h', key='k', value='blue'),
                    act(450, 'crash', node='c', lasts='1s')]})
     contains(report['answer']['text'], 'no value on c; “red” on f')
-    contains(' '.join(finding['text'] for finding in report['findings']), 'c later lost it')
+    contains(' '.join(finding['text'] for finding in report['findings']), 'reached only 6 of 8')
 
 
 def a_node_that_crashed_later_is_not_called_running():
@@ -301,7 +302,7 @@ def a_node_that_crashed_later_is_not_called_running():
                        *crashes]})['answer']['text']
 
     assert re.search(r'7 of 8 nodes by [^:,]*: all that are running', headline())
-    assert re.search(r'7 of 8 nodes by [^:,]*, including all that are running',
+    assert re.search(r'6 of 8 nodes[^:]*: all that are running',
                      headline(act(3000, 'crash', node='b')))
 
 

@@ -73,7 +73,7 @@ def only_final_results_survive_a_limit():
 
 def empty_interval_is_undecided():
     count = {'note': 'leader', 'after': '900ms', 'before': '500ms'}
-    same(signs(scenario(expect=[{'count': count, 'is': 0}]), status=3), '?')
+    same(signs(scenario(expect=[{'count': count, 'is': 0}]), status=4), '?')
 
 
 def quoted_reads_are_literal():
@@ -142,12 +142,11 @@ def sweep_counts_missed_faults():
 
 def sweep_names_undecided_seeds():
     file = scenario(until='500ms', clients=CLIENTS, expect=[MODEL])
-    outcomes = [cli('run', file, f'--seed={seed}', '-fjson', status=(0, 3)).json['expectations'][0]
+    outcomes = [cli('run', file, f'--seed={seed}', '-fjson', status=(0, 4)).json['expectations'][0]
                 for seed in range(1, 11)]
-    seeds = [seed for seed, each in enumerate(outcomes, 1)
-             if each['undecided'] and not each['unexercised']]
+    seeds = [seed for seed, each in enumerate(outcomes, 1) if each['undecided']]
     command = ('sweep', file, '--seeds=1..10', '--measure=sent')
-    contains(cli(*command).err, f'the first undecided run has seed {seeds[0]}\n')
+    contains(cli(*command, status=4).err, f'the first undecided run has seed {seeds[0]}\n')
     report = cli(*command, '--failed', '-fjson', status=4).json
     same([run['seed'] for run in report['undecided-runs']], seeds)
     cli('sweep', file, f'--seed={seeds[0]}', '--measure=sent', status=4)
@@ -191,7 +190,8 @@ def pass_without_a_read_is_reported():
     write_x = {'at': '600ms', 'do': 'write', 'client': 'c', 'key': 'x', 'value': 1}
     read_x = {'at': '800ms', 'do': 'read', 'client': 'c', 'key': 'x'}
     for script in ([write_x], [write_x, read_x]):
-        file = scenario(clients=[{'id': 'c'}], script=script, expect=[MODEL])
+        file = scenario(clients=[{'id': 'c'}], script=script,
+                        expect=[MODEL, {'invariant': 'election-safety'}])
         for words in (('sweep', file, '--seeds=1..3', '--failed'), ('search', file, '--runs=1')):
             same('could not reveal a consistency' in cli(*words).err, read_x not in script)
             part = write('part.json', cli(*words, '--part=1/1').json)
@@ -216,7 +216,7 @@ def disabled_invariant_is_undecided():
                             script=[crash] if protocol == 'primary-backup' else [])
 
         same(signs(file(strong), status=0), '✓')
-        same(signs(file(weak), status=3), '?')
+        same(signs(file(weak), status=4), '?')
         contains(cli('search', file(weak), '--for', invariant, status=2).err, 'is not checked')
         report = cli('search', file(weak), '--runs=1', '-fjson', status=4).json
         assert invariant not in report['tested']['invariants']
@@ -260,7 +260,7 @@ def initial_command_of_another_form_warns():
 def undecided_invariant_is_not_said_to_hold():
     file = scenario(options={'reads': 'local'}, expect=[{'invariant': 'read-latest'}])
     result = cli('sweep', file, '--seeds=1..2', '--failed', status=4)
-    contains(result.out + result.err, 'undecided: read-latest: ')
+    contains(result.err, '2 of 2 runs undecided', '“read-latest” is not checked')
 
 
 sys.exit(run_claims('/app/inconclusive', [

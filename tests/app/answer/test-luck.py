@@ -70,9 +70,14 @@ def a_small_margin_before_a_fault():
         contains(luck_of(run(scenario)), 'reached pg2 only 3 ms before the fault', 'Lost write')
 
 
-def a_disrupted_leader():
-    contains(luck_of(run(load('rejoin'))), 'C deposed the leader', '2.041 s', 'PreVote')
-    assert follow_advice('rejoin')['answer']['availability']['longest-wait'] < 100 * MS
+def a_disrupted_leader_is_no_luck():
+    report = run(load('rejoin'))
+    same(luck_of(report), None)
+    contains(report['answer']['text'], 'C deposed A')
+    remedy = report['answer']['remedies'][0]['arguments']
+    contains(remedy, 'pre-vote=true')
+    cured = run(load('rejoin'), *remedy.split())
+    assert cured['answer']['availability']['longest-wait'] < 100 * MS
 
 
 def confirm_seeds(scenario):
@@ -89,11 +94,17 @@ def confirm_seeds(scenario):
     return bool(match)
 
 
-def the_seed_of_a_rumour():
-    scenario = json.loads((DATA / 'start' / 'gossip.quorate.json').read_bytes())
-    assert not confirm_seeds(scenario)
-    scenario['options']['stop'] = 'counter'
-    assert confirm_seeds(scenario)
+def only_wrong_data_depends_on_the_seed():
+    rumour = json.loads((DATA / 'start' / 'gossip.quorate.json').read_bytes())
+    rumour['options']['stop'] = 'counter'
+    assert not confirm_seeds(rumour)
+    # The read is stale if the network happens to lose the write on its way to C.
+    store = {'protocol': 'quorum-store', 'nodes': list('ABC'), 'until': '4s',
+             'options': {'read-quorum': 1, 'write-quorum': 1}, 'network': {'loss': 0.3},
+             'clients': [{'id': 'w', 'at': 'A'}, {'id': 'r', 'at': 'C'}],
+             'script': [{'at': '10ms', 'do': 'write', 'client': 'w', 'value': 1},
+                        {'at': '3s', 'do': 'read', 'client': 'r'}]}
+    assert any(confirm_seeds({**store, 'seed': seed}) for seed in range(1, 6))
 
 
 def an_accepted_failure_is_no_harm_of_other_seeds():
@@ -106,7 +117,8 @@ def generated_caveats_are_confirmed():
 
 sys.exit(run_claims('/app/luck', [
     a_message_in_flight, a_stated_default_is_no_luck, a_small_margin_before_a_read,
-    a_small_margin_before_a_fault, a_disrupted_leader, the_seed_of_a_rumour,
+    a_small_margin_before_a_fault, a_disrupted_leader_is_no_luck,
+    only_wrong_data_depends_on_the_seed,
     the_clock_that_stamps_a_write,
     an_accepted_failure_is_no_harm_of_other_seeds, generated_caveats_are_confirmed,
 ]))

@@ -17,7 +17,7 @@ N_SEEDS = sample_size(4, 12)
 
 
 def monitor(file, *words):
-    return cli('monitor', file, '-fjson', '--no-fail-on-anomaly', *words).json
+    return cli('monitor', file, '-fjson', *words, status=(0, 3, 4)).json
 
 
 def alerts(report, kind):

@@ -49,7 +49,7 @@ def read_that_tests_nothing_is_no_evidence():
     for settings in (['script.0.do=crash'], ['script.2.key=unwritten'], ['script.2.off=true'],
                      ['script.0.off=true', 'until=2000.7ms'], ['expect.0.model=monotonic-reads']):
         report = cli('run', 'refused-read.json', *(f'--set={each}' for each in settings), '-fjson',
-                     status=3).json
+                     status=4).json
         assert report['expectations'][0]['unexercised'], settings
 
 
@@ -57,13 +57,13 @@ def operation_of_another_data_type_is_no_evidence():
     cli('run', write({'protocol': 'replicated-register', 'nodes': ['A', 'B'], 'until': '2s',
                       'clients': ['alice'], 'expect': [{'invariant': 'no-resurfacing'}],
                       'script': [{'at': '1s', 'do': 'add', 'client': 'alice', 'value': 1}]}),
-        status=3)
+        status=4)
 
 
 def unexercised_scenario_keeps_its_statuses():
     file = write({'protocol': 'quorum-store', 'nodes': ['A', 'B', 'C'], 'until': '1s',
                   'expect': [{'invariant': 'quorum-overlap'}]})
-    cli('run', file, status=3)
+    cli('run', file, status=4)
     cli('sweep', file, '--failed', '--seeds=1..2', status=4)
     cli('sweep', file, '--measure=sent', '--seeds=1..2', status=4)
 

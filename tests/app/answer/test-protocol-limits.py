@@ -135,7 +135,7 @@ def unchecked_invariant_is_undecided(invariant):
         file = make(expect=expect)
         # Replicas that refuse to merge also never converge.
         is_stuck = make is oversized_merge
-        status, start = (3, 'Stuck: The replicas') if is_stuck else (4, 'Inconclusive: ')
+        status, start = (3, 'Stuck: The replicas') if is_stuck else (4, 'Inconclusive. ')
         result = cli('run', file, status=status)
         assert result.out.startswith(start), result.out
         contains(' '.join(result.out.split()), 'is undecided')

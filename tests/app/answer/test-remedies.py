@@ -12,6 +12,7 @@ from pathlib import Path
 
 import generator
 import protocol_table
+from answer_cases import count_served_in_time
 from command import DATA, cli, contains, run_claims
 from remedy_cases import OF_CLIENTS, OF_PROTOCOLS, SLOW_LINK, act, clients, cluster, read, write
 from tap import same, sample_size
@@ -47,8 +48,8 @@ def harms(report):
 
 
 def unserved(report):
-    service = report['answer']['availability']
-    return service['operations'] - service['served']
+    answer = report['answer']
+    return answer['availability']['operations'] - count_served_in_time(answer)
 
 
 def unsuccessful(report):
@@ -78,6 +79,8 @@ def check_numbers(remedy, before, after):
              (new['operations'] - n_new, new['operations']))
     if 'number of messages' in remedy['price']:
         contains(remedy['price'], f'from {before["counts"]["send"]} to {after["counts"]["send"]}')
+    if old['pending'] or new['pending']:
+        return  # The price compares waits that end after the run.
     if match := re.search('longest wait grows from (.*?) to (.*?);', remedy['price']):
         for text, service in zip(match.groups(), (old, new)):
             assert math.isclose(nanoseconds(text), service['longest-wait'], rel_tol=0.06), text
@@ -235,7 +238,7 @@ def a_change_that_postpones_the_finding_is_not_offered():
 def a_refusal_is_no_cure():
     """The retry meets the locks of the first attempt, and aborts."""
     retried = run(stored_case('retry'), '--set', 'clients.alice.tries=5')
-    same([unserved(retried), unsuccessful(retried)], [0, 1])
+    same([unserved(retried), unsuccessful(retried)], [1, 1])
     same(run(stored_case('retry'))['answer']['remedies'], [])
     # An abort that prevents an anomaly is a part of the price.
     contains(check_remedies('two-phase-commit-write-skew')[0]['price'],

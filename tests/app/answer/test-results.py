@@ -54,7 +54,7 @@ def initial_state_is_read(name):
 
 
 def nothing_to_check_is_undecided():
-    [outcome] = cli('run', 'misspelt-key.json', '-fjson', status=3).json['expectations']
+    [outcome] = cli('run', 'misspelt-key.json', '-fjson', status=4).json['expectations']
     same((outcome['met'], outcome['verdict'], outcome['reason']),
          (False, 'undecided', 'unused-key'))
     for file in ('no-answers.json', 'bully-election'):

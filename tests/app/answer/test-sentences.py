@@ -10,6 +10,7 @@ from pathlib import Path
 
 import generator
 import transcript
+from answer_cases import count_in_progress
 from command import cli, contains, run_claims, write_variant
 from tap import same, sample
 
@@ -21,7 +22,8 @@ OBSCURE = re.compile(r'\.\d\d+ min|over 5 s later|known age|G-single|G2-item|-pr
                      r'|converged on no value|from the start|\(null\)|%[su]| at never')
 UNITS = {'ns': 1, 'µs': 1e3, 'ms': 1e6, 's': 1e9, 'min': 60e9, 'h': 3600e9, 'd': 86400e9}
 TIME = r'([\d.]+) (\w+)'
-WORDS = {'failed': 'Failed: ', 'inconclusive': 'Inconclusive: ',
+WORDS = {'failed': 'Failed: ', 'inconclusive': ('Inconclusive. ', 'Inconclusive: '),
+         'unchecked': 'Not checked: ',
          'anomaly-reproduced': 'Anomaly reproduced: ',
          'anomaly-found': ('Anomaly found: ', 'Stuck: ')}
 
@@ -76,8 +78,10 @@ def check_numbers(report):
         assert service['text'].startswith(match[0]), answer
     match = re.search(r'(\d+) of (\d+) \w+ (did not succeed|were not served)', answer['text'])
     if match and recovery['state'] in ('settled', 'stuck'):
-        same((int(match[2]) - int(match[1]), int(match[2])),
+        n_open = count_in_progress(answer)
+        same((int(match[2]) - int(match[1]) - n_open, int(match[2])),
              (service['served'], service['operations']))
+        same(f'; {n_open} ' in answer['text'], n_open > 0)
     text, settled = recovery.get('text', ''), recovery.get('settled', -1)
     check_time(f'Settled at {TIME}', text, settled)
     check_time(f'Settles {TIME} after the end', text, settled - report['end'])
@@ -96,8 +100,8 @@ def check_agreement(report):
         if finding['kind'] == 'chosen' and 'settled' in recovery:
             learned = re.search(f'learned it by {TIME}', finding['text'])
             assert float(learned[1]) * UNITS[learned[2]] <= recovery['settled'] * 1.001, finding
-    if 'Passed: The run ended before any node decided' in report['answer']['text']:
-        same('settles' in report['answer']['text'], recovery.get('settled', -1) > report['end'])
+    if 'Passed. The run ended before any node decided' in report['answer']['text']:
+        same('settling' in report['answer']['text'], recovery.get('settled', -1) > report['end'])
 
 
 def is_plain_and_true(file):
@@ -132,8 +136,10 @@ def first_lines(file):
 
 def begins_with(file, title, *facts):
     """The report has this title, if any, and its first sentences have these facts."""
-    sentences = transcript.sentences(*first_lines(file))[:len(facts)]
-    same(sentences[0].partition(': ')[0] if ': ' in sentences[0] else None, title)
+    headline, *rows = first_lines(file)
+    sentences = transcript.sentences(headline.removeprefix('Passed. '), *rows)[:len(facts)]
+    first = sentences[0].partition(': ')[0] if ': ' in sentences[0] else None
+    same('Passed' if headline.startswith('Passed. ') else first, title)
     transcript.check_list(Path(file).name.partition('.')[0], 'start of the report', sentences,
                           *facts)
 
@@ -201,13 +207,13 @@ def sentences_claim_only_what_was_tested():
     for name, action, phrase in (
         ('two-phase-commit', act(1, 'loss', amount=0.8), 'rarely or never succeed'),
         ('raft', act(100, 'isolate', 'A'), 'No read or write by alice would succeed'),
-        ('chain-replication', act(30, 'isolate', 'B'), '2 of 2 operations succeeded'),
-        ('quorum-store', act(30, 'isolate', 'B'), 'the run ended with 1 operation in progress'),
+        ('chain-replication', act(30, 'isolate', 'B'), '1 of 2 operations succeeded; 1 is in'),
+        ('quorum-store', act(30, 'isolate', 'B'), 'Linearizability was not exercised'),
         ('best-effort', act(30, 'isolate', 'cache'), 'Reads and writes would fail for 1 of 2'),
-        ('best-effort', act(60, 'loss', amount=1, lasts='30ms'), 'converge if the run continues'),
+        ('best-effort', act(60, 'loss', amount=1, lasts='30ms'), '1 is in progress'),
         ('gossip', act(100, 'crash', '@all'), 'no running node has it'),
         ('lease-lock', act(30, 'isolate', 'storage'),
-         'w2 does not finish its critical section. The'),
+         'w2 does not finish its critical section. '),
         ('paxos', act(1, 'isolate', 'C'), 'but C has not learned it'),
         ('last-writer-wins', act(1, 'isolate', 'A', lasts='20s'), 'x = “1” was discarded'),
         ('chandy-lamport', act(1, 'isolate', 'B'), 'cannot finish it'),
@@ -216,19 +222,20 @@ def sentences_claim_only_what_was_tested():
         answer = vary(name, action)['answer']
         contains(f'{answer["text"]}. {answer["recovery"]["text"]}', phrase)
     for name in 'saga', 'three-phase-commit':
-        contains(vary(name, settings=['until=78ms'])['answer']['text'], 'but the system settles')
+        contains(vary(name, settings=['until=78ms'])['answer']['text'],
+                 'but the system is still settling')
 
 
-def results_after_the_end_are_marked():
+def results_after_the_end_are_not_counted():
     for until, is_marked in ('250ms', True), ('5s', False):
         answer = vary('chain-replication', act(1, 'crash', 'B'),
                       settings=[f'until={until}'])['answer']
-        for phrase in '(1 after the end)', 'ending after the run':
-            same(phrase in answer['availability']['text'], is_marked)
+        same('1 is in progress' in answer['availability']['text'], is_marked)
     # The read of the Raft starter begins at 200 ms.
-    for until, ending in ('210ms', 'succeeded (1 after the end)'), ('600ms', 'succeeded'):
+    for until, ending in (('210ms', '1 of 2 operations succeeded; 1 is in progress'),
+                          ('600ms', '2 of 2 operations succeeded')):
         text = vary('raft', act(180, 'crash', 'C'), settings=[f'until={until}'])['answer']['text']
-        assert text.endswith(f'2 of 2 operations {ending}'), text
+        assert text.endswith(ending), text
 
 
 def a_short_wait_is_not_blamed_for_later_harm():
@@ -300,7 +307,7 @@ sys.exit(run_claims('/app/sentences', [
     two_leaders_have_not_settled, a_run_settles_after_its_last_holder_or_learner,
     reads_see_an_update_that_every_running_node_lacks, a_suspected_node_does_not_fail_unnoticed,
     an_impatient_client_is_not_a_missing_majority, an_undecided_model_does_not_hide_a_remedy,
-    sentences_claim_only_what_was_tested, results_after_the_end_are_marked,
+    sentences_claim_only_what_was_tested, results_after_the_end_are_not_counted,
     a_short_wait_is_not_blamed_for_later_harm, probes_do_not_deny_what_clients_saw,
     the_named_invariant_leads, figures_have_the_sentence_of_the_answer,
     an_injected_bug_is_named, a_large_run_is_rerun_only_on_request,
@@ -308,9 +315,8 @@ sys.exit(run_claims('/app/sentences', [
      'Consistency, Linearizability holds, expected', 'Availability, 3 of 5', 'Recovery, write, B',
      '61.8 ms, B, restart'),
     (graded_case_begins_with, 'flapping', 'Anomaly found', '56 of 93'),
-    (graded_case_begins_with, 'follower-isolated', 'Passed', 'C, isolat', 'x, agree, differ'),
-    (graded_case_begins_with, 'still-spreading', 'Passed', 'x = “1”, 12 of 30, 12 s',
-     'x, converge, run continues'),
+    (graded_case_begins_with, 'follower-isolated', 'Passed', 'leader', 'C, isolat'),
+    (graded_case_begins_with, 'still-spreading', 'Passed', 'x = “1”, 12 of 30, 12 s, settling'),
     (graded_case_begins_with, 'read-index-fix', None, 'A, isolat', 'alice, no result, read x'),
     (begins_with, 'read-after-newer-read.json', 'Failed', 'bob read 0, x, carol, read 1',
      'Consistency, Linearizability is violated, stale read'),

@@ -36,7 +36,7 @@ def lacks_service(report):
 def mismatch_is_no_evidence_about_reads():
     for expected in 1, 7:
         words = 'unrelated-refusal.json', f'--set=script.1.expected={expected}'
-        report = cli('run', *words, '-fjson', status=3).json
+        report = cli('run', *words, '-fjson', status=4).json
         same((report['answer']['result'], report['expectations'][0]['met']),
              ('inconclusive', False))
         assert not lacks_service(report)
@@ -55,7 +55,7 @@ def operation_is_no_evidence_for_the_other_kind(kind):
                   **({'value': at} if kind == 'write' else {})} for at in range(100, 4000, 650)]
         report = run({'protocol': made['protocol'], 'nodes': made['nodes'], 'seed': case.seed,
                       'until': '5s', 'clients': ['tester'], 'script': faults + calls,
-                      'expect': [{'invariant': invariants[made['protocol']]}]}, status=3)
+                      'expect': [{'invariant': invariants[made['protocol']]}]}, status=(3, 4))
         assert not report['expectations'][0]['met']
         return lacks_service(report)
     assert any(generator.check(holds, 15, 30, list(invariants)))

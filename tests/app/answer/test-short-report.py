@@ -9,7 +9,7 @@ import sys
 
 import generator
 import tap
-from answer_cases import ANY_RESULT, harms, load, path_of, run
+from answer_cases import ANY_RESULT, count_served_in_time, harms, load, path_of, run
 from command import DATA, cli, contains
 from tap import same
 
@@ -55,8 +55,7 @@ def a_remedy_needs_no_expectation(name):
     contains(before['answer']['cause']['text'], present)
     after = run(load(name, expect=[]), *shlex.split(remedy['arguments']))
     assert harms(before)[0] not in harms(after) and after['answer']['grade'] != 'wrong', after
-    service = after['answer']['availability']
-    if service['served'] < service['operations']:
+    if count_served_in_time(after['answer']) < after['answer']['availability']['operations']:
         contains(remedy['price'], 'not succeed')
 
 
@@ -119,9 +118,9 @@ def only_a_probe_would_fail():
     contains(run(load('write-all'))['answer']['recovery']['text'], 'No write succeeds')
 
 
-def a_late_result_is_still_a_result():
+def a_late_result_is_in_progress():
     text = ' '.join(report_of('raft-stale-read', '--set', 'options.reads=read-index').split())
-    contains(text, 'alice was still waiting at the end', '4 of 4 operations succeeded')
+    contains(text, 'alice was still waiting at the end', '2 are in progress')
 
 
 def check_length(*words):
@@ -183,7 +182,7 @@ sys.exit(tap.run('/app/short-report', [
     *((a_sentence_does_not_mislead, name) for name in SENTENCES),
     a_repair_is_named_as_sufficient,
     only_a_probe_would_fail,
-    a_late_result_is_still_a_result,
+    a_late_result_is_in_progress,
     a_report_has_one_cause_and_one_remedy,
     why_ends_at_the_cause,
     generated_chains_name_their_cause,

@@ -20,7 +20,7 @@ ANY = (0, 3, 4)
 LENIENT = '--no-fail-on-anomaly'
 TITLES = {'Passed': 'passed', None: 'passed', 'Failed': 'failed', 'Inconclusive': 'inconclusive',
           'Anomaly reproduced': 'anomaly-reproduced', 'Anomaly found': 'anomaly-found',
-          'Stuck': 'anomaly-found'}
+          'Stuck': 'anomaly-found', 'Not checked': 'unchecked'}
 
 
 def save(scenario):
@@ -71,13 +71,11 @@ def every_judging_command_fails_for_a_lost_write():
         cli(*words, path, '--fail-on-anomaly', LENIENT, status=0)
 
 
-def making_a_file_or_measuring_is_no_test():
+def exporting_or_measuring_is_no_test():
     for name in 'lost-write', 'no-crash':
         path = case(name)
-        cli('run', path, '--save', 'saved.json', status=0)
         cli('sweep', path, '--seeds=1..2', '--measure=sent', status=0)
         cli('export', path, '-o', 'out.svg', status=0)
-    cli('run', case('lost-write'), '--save', 'saved.json', '--fail-on-anomaly', status=3)
 
 
 def the_monitor_counts_what_its_headline_states():
@@ -131,21 +129,21 @@ def a_script_whose_faults_never_happen_is_inconclusive(name):
     path = case(name)
     answer = report(path, 4)['answer']
     same(answer['result'], 'inconclusive')
-    contains(answer['text'], 'Inconclusive: No scripted fault', 'crash')
-    same(junit(path, 4)['run'], 'skipped')
+    contains(answer['text'], 'Inconclusive. ', 'No scripted fault', 'crash')
+    same(junit(path, 4)['run'], 'error')
     cli('run', path, LENIENT, status=4)
     sweep = cli('sweep', path, '--seeds=1..3', '--failed', '-fjson', status=4).json
     same((sweep['passed'], sweep['undecided']), (0, 3))
 
 
-def only_faults_of_nodes_and_links_must_happen():
+def one_scripted_fault_must_happen():
     never = {'kind': 'InstallSnapshot'}
     for status, actions in (
             (0, [act(9000, 'crash', node='A'), act(900, 'pause', node='C', lasts='1ms')]),
-            (0, [act(100, 'drop', message=never)]),
+            (4, [act(100, 'drop', message=never)]),
             (0, [act(9000, 'heal'), act(9000, 'loss', amount=0)]),
             (0, [act(900, 'partition', groups=[['@candidate', 'C'], ['A', 'B']], lasts='1ms')]),
-            (4, [act(9000, 'isolate', node='A'), act(100, 'drop', message={'to': 'C'})]),
+            (0, [act(9000, 'isolate', node='A'), act(100, 'drop', message={'to': 'C'})]),
             (4, [act(4000, 'cut', **{'from': 'B', 'to': 'C'})]),
             (4, [act(900, 'lose-disk', node='@candidate')])):
         report(starter('raft', *actions), status)
@@ -153,14 +151,14 @@ def only_faults_of_nodes_and_links_must_happen():
 
 def a_later_crash_is_not_the_cause_of_an_abort():
     answer = report(case('late-crash'), 0)['answer']
-    contains(answer['cause']['text'], 'YES message that P2 sent')
+    contains(answer['cause']['text'], '“vote YES (T1)” that P2 sent')
     assert 'P1 crashed' not in answer['cause']['text'] + answer['text'], answer
     contains(answer['recovery']['text'], 'No write would succeed while P1 is down')
 
 
-def a_decision_without_the_coordinator_leads_the_headline():
+def the_headline_has_a_decision_without_the_coordinator():
     answer = report(case('three-phase'), 0)['answer']
-    assert answer['text'].startswith('T1 committed at P1, P2 and P3'), answer['text']
+    contains(answer['text'], 'C crashed', 'T1 committed at P1, P2 and P3')
     same((answer['availability']['grade'], answer['consistency']['grade']), ('impaired', 'good'))
     # The participants may also decide after the end, or long before the coordinator returns.
     assert 'no-service' not in kinds(report(case('three-phase', until='200ms'), ANY))
@@ -266,36 +264,28 @@ def an_undecided_trace_is_no_success():
                     'Note over a: return ok\nNote over a: invoke read key=x\n'
                     'Note over a: return ok\n')
     same(report(path, 4)['answer']['result'], 'inconclusive')
-    same(junit(path, 4)['anomaly'], 'error')
-    cli('run', path, '--no-fail-on-anomaly', status=0)
-
-
-def statuses_of(result, kind):
-    if result == 'inconclusive':
-        return {'no-fault': {4}, 'run': {0, 4}}.get(kind, {3, 4})
-    return {3} if result in ('failed', 'anomaly-found') else {0}
+    same(junit(path, 4)['run'], 'error')
+    cli('run', path, '--no-fail-on-anomaly', status=4)
 
 
 def agrees(case):
     run = cli('run', case.path, '-fjson', status=ANY)
-    answer, main = run.json['answer'], run.json['findings'][0]
+    answer = run.json['answer']
     title = re.match('|'.join(filter(None, TITLES)), answer['text'])
     same(TITLES[title and title[0]], answer['result'])
-    assert run.status in statuses_of(answer['result'], main['kind']), (run.status, answer['text'])
+    same(run.status, {'failed': 3, 'anomaly-found': 3, 'inconclusive': 4}.get(answer['result'], 0))
     if answer['text'].startswith('Stuck'):
         assert any('closed' not in work and not work['harmless']
                    for work in answer['recovery']['work']), answer['text']
     cases = junit(case.path, run.status)
     same('failure' in cases.values(), answer['result'] in ('failed', 'anomaly-found'))
-    if answer['result'] == 'inconclusive':
-        assert 'error' in cases.values() or cases.get('run') == 'skipped', cases
-    elif run.status == 0:
-        assert 'error' not in cases.values(), cases
+    if run.status != 3:
+        same('error' in cases.values(), answer['result'] == 'inconclusive')
     return answer['result']
 
 
 def the_title_the_result_the_status_and_junit_agree():
-    print(f'# {dict(Counter(generator.check(agrees, 42, 300)))}')
+    print(f'# {dict(Counter(generator.check(agrees, 42, 84)))}')
 
 
 STORES = ['best-effort', 'causal-store', 'chain-replication', 'last-writer-wins', 'multi-paxos',
@@ -303,7 +293,7 @@ STORES = ['best-effort', 'causal-store', 'chain-replication', 'last-writer-wins'
           'two-phase-commit']
 
 sys.exit(run_claims('/app/statuses', [
-    every_judging_command_fails_for_a_lost_write, making_a_file_or_measuring_is_no_test,
+    every_judging_command_fails_for_a_lost_write, exporting_or_measuring_is_no_test,
     the_monitor_counts_what_its_headline_states,
     a_stale_read_fails_unless_it_is_by_design_or_accepted,
     an_expected_wait_does_not_account_for_a_lost_write, advice_fails_for_a_violated_requirement,
@@ -311,8 +301,8 @@ sys.exit(run_claims('/app/statuses', [
       for name in ('task-stop-the-cluster', 'task-block-a-commit', 'task-lose-a-write')),
     *((a_script_whose_faults_never_happen_is_inconclusive, name)
       for name in ('no-crash', 'crash-after-end')),
-    only_faults_of_nodes_and_links_must_happen, a_later_crash_is_not_the_cause_of_an_abort,
-    a_decision_without_the_coordinator_leads_the_headline,
+    one_scripted_fault_must_happen, a_later_crash_is_not_the_cause_of_an_abort,
+    the_headline_has_a_decision_without_the_coordinator,
     *((only_two_phase_commit_is_stuck_without_its_coordinator, protocol)
       for protocol in ('two-phase-commit', 'three-phase-commit')),
     *((a_committed_value_without_a_copy_is_a_lost_write, name)

@@ -24,10 +24,10 @@ HEADLINES = {
     'chain': 'Passed, B and C, crash, M, remove, 2.3 s, ann, read y, 1.06 s',
     'dinner': 'Passed, Dana, siblings, 189.2 ms, Tue, Thu',
     'halted': 'Passed, Cy, crash, halt, 95 ms',
-    'idle-fault': 'Passed, crash, C replaced A, 610.8 ms, 210.8 ms, 1 of 1',
+    'idle-fault': 'Passed, crash, C replaced A, 610.8 ms, 210.8 ms, duplicated',
     'late-release': 'Failed, token 2, job1, pause, 700 ms',
     'load-failover': 'Passed, 1 s, B replaced A, 2.481 s, 481.3 ms, read x, 1.024 s',
-    'no-majority': 'Passed, B and C, crash, restart, entry 3, 2.44 s, ann, x = 2, 1.485 s',
+    'no-majority': 'Passed, B and C, crash, restart, no quorum, 2.4 s, ann, x = 2, 1.485 s',
     'other-key': "Passed, alice's write x = “1”, discard, bob, “2”",
     'other-siblings': 'Passed, P1.2, milk, P3.1, eggs, concurrent, 3',
     'other-version': "Passed, alice's write x = “1”, discard, bob, x = “2”, y = “4”, 153.4 ms",
@@ -76,7 +76,7 @@ def case_has_its_headline(name):
 def the_report_and_the_caption_have_the_headline(name):
     headline = headline_of(name)
     contains(plain(cli('run', path_of(f'subject/{name}'), status=ANY_RESULT).out), headline)
-    contains(drawn_text(name), headline.split(': ', 1)[1])
+    contains(drawn_text(name), re.sub(r'^(Passed\.|[\w ]+:) ', '', headline))
 
 
 def a_step_in_the_present_tense_has_the_time_of_its_event(name):
@@ -90,7 +90,7 @@ def a_step_in_the_present_tense_has_the_time_of_its_event(name):
 
 def a_partition_is_named_before_the_conflict():
     text = plain(run(load('subject/add-wins'))['answer']['text'])
-    assert text.startswith('Passed: A partition cut off B for 1 s. '), text
+    assert text.startswith('Passed. A partition cut off B for 1 s. '), text
     contains(text, 'B stores the addition of “tea”, which overrides its concurrent removal')
 
 

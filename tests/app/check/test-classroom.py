@@ -27,7 +27,7 @@ def write(text: str, name: str = 'exercise.txt') -> str:
 
 
 def judge(text: str, *options: str) -> dict[str, str]:
-    return verdicts(cli('check', write(text), '-fjson', *options, status=(0, 3)).json)
+    return verdicts(cli('check', write(text), '-fjson', *options, status=(0, 3, 4)).json)
 
 
 def said(text: str, *options: str) -> str:
@@ -262,7 +262,7 @@ def an_exercise_may_quote_other_formats() -> None:
 
 def other_formats_keep_files_that_look_like_exercises() -> None:
     tap.same(read('P1: W(k)1\n# 4 :invoke :write 2\n# 4 :ok :write 2\n')[0][:8], '4 write ')
-    cli('check', write('put(k,1)\nann :ok :write 2\n', 'history.edn'), '-msequential')
+    cli('check', write('put(k,1)\nann :ok :write 2\n', 'history.edn'), '-msequential', status=4)
     cli('export', write('P1: W(k)1\nP1 {"P1":1}\n'), '--view', 'space-time', '-o', 'figure.svg')
 
 

@@ -173,7 +173,7 @@ def markdown_sections_have_the_names_of_their_headings():
              [('2', 'Commit'), ('4', 'Gossip')])
     contains(as_mermaid(file, '--section=4'), 'rumor')
     contains(cli('run', file, '--section=3', status=1).err, 'only Mermaid sequence diagrams')
-    contains(cli('check', file, status=1).err, 'the diagram has no client operations')
+    contains(cli('check', file, status=4).err, 'no diagram has client operations')
 
 
 def unsupported_formats_are_refused_by_name():

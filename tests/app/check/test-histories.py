@@ -173,7 +173,8 @@ def a_verdict_that_does_not_depend_on_a_default_has_no_warning():
 def flags_override_what_is_detected():
     expect('violated', SAMPLES / 'lock-after-timeout.edn', '--lock-owners', 'yes')
     zero = edn(serial(':read nil => 0'))
-    expect('violated', zero)
+    same(check(zero)['verdict'], 'undecided')
+    expect('violated', zero, '--initial', 'nil')
     same(assumptions(expect('holds', zero, '--workload', 'g-counter'))['workload'],
          'Workload: counter.')
     pairs = edn(serial(':write [1 1]; :write [2 2]; :read [1 1]'))
@@ -324,7 +325,7 @@ def events_may_span_lines_and_chunks():
     event = '{{:process 0\n :type :{}\n :f :write\n :value\n ["é"\n {} 0]}}\n'
     body = ''.join(event.format(kind, i) for i in range(5000) for kind in ('invoke', 'ok'))
     Path('long.edn').write_text(f'[{body}]', encoding='utf-8')
-    same(cli('check', 'long.edn', '-mlinearizable', '-fjson').json['n-operations'], 5000)
+    same(cli('check', 'long.edn', '-mlinearizable', '-fjson', status=4).json['n-operations'], 5000)
     Path('long.edn').write_text(f'[{body}{{:é é', encoding='utf-8')
     contains(cli('check', 'long.edn', status=1).err, 'long.edn:60001:6: unexpected end of file')
 
@@ -346,7 +347,7 @@ def files_read_from_a_directory_are_not_overwritten():
         before = Path(target).read_bytes()
         contains(cli(command, source, '-o', target, status=1).err, 'refusing to overwrite')
         same(Path(target).read_bytes(), before)
-    cli('check', 'kept', '-o', 'kept/new.jsonl')
+    cli('check', 'kept', '-o', 'kept/new.jsonl', status=4)
 
 
 def a_truncated_line_is_no_violation():
@@ -354,7 +355,8 @@ def a_truncated_line_is_no_violation():
     for last in ('1 :o', '1 :ok', '1 :ok :', '1 :ok :re', '1 :ok :read', '1 :ok :read ni',
                  '2 :invoke :wri', '2 :invoke :write '):
         Path('cut.txt').write_text(start + last, encoding='utf-8')
-        contains(cli('check', 'cut.txt', '-m', 'linearizable').out, 'Warning: Line 4 is truncated')
+        contains(cli('check', 'cut.txt', '-m', 'linearizable', status=4).out,
+                 'Warning: Line 4 is truncated')
     Path('cut.txt').write_text(start + '1 :ok :read [1', encoding='utf-8')
     contains(cli('check', 'cut.txt', status=1).err, 'cut.txt:4:')
 

@@ -25,7 +25,7 @@ def report(name: str, *options: str) -> dict:
 
 
 def said(text: str, *options: str) -> str:
-    return ' '.join(cli('check', write(text), *options, status=(0, 3)).out.split())
+    return ' '.join(cli('check', write(text), *options, status=(0, 3, 4)).out.split())
 
 
 def models_with(found: dict, assumption: str) -> set[str]:

@@ -218,7 +218,7 @@ def the_workload_comes_first_and_leaves_the_exit_status():
              ['workload.verdict'], 'holds')
     contains(cli('check', stale, '--checker=bank', status=1).err, 'does not apply')
     contains(cli('check', stale, '--checker=sets', status=2).err, 'set-full')
-    assert 'workload-check' not in cli('check', edn(':write 1'), '-fjson').json
+    assert 'workload-check' not in cli('check', edn(':write 1'), '-fjson', status=4).json
 
 
 def a_set_is_judged_by_its_last_read():

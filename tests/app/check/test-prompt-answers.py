@@ -196,7 +196,7 @@ def one_trace_of_several_is_not_called_unannotated():
          'tags': {'quorate.operation': 'write', 'quorate.key': 'x', 'quorate.value': str(n)}}
         for n in (1, 2)]), encoding='utf-8')
     assert 'only without --section' in cli('check', 'spans.json', '--section=1', status=1).err
-    assert '--section' not in cli('check', 'spans.json').err
+    assert '--section' not in cli('check', 'spans.json', status=4).err
     assert '--section' in cli('run', 'spans.json').err
     assert 'The part that was read' in cli('run', 'spans.json', '--section=1').out
 

@@ -212,7 +212,7 @@ def check_refutation(history, numbered, is_timed, found):
 
 def check_process_orders(history, name, model):
     """Returns how many orders the report gives. Each is legal, and respects what the model says."""
-    printed = ' '.join(cli('check', name, '-m', model).out.split())
+    printed = ' '.join(cli('check', name, '-m', model, status=(0, 4)).out.split())
     orders = re.findall(r'(\w+) sees ((?:[WR]\(\w\)\d+(?: → )?)+)', printed)
     required = program_order(history)
     if model == 'causal-memory':
@@ -232,7 +232,7 @@ def check_process_orders(history, name, model):
 
 def check_exercise(history, is_timed, tally):
     Path('exercise.txt').write_text(type_in(history, is_timed), encoding='utf-8')
-    report = cli('check', 'exercise.txt', '--explain', '-fjson', status=(0, 3)).json
+    report = cli('check', 'exercise.txt', '--explain', '-fjson', status=(0, 3, 4)).json
     numbered = number_operations(history, 'exercise.txt')
     # The orders name a write by its value.
     has_repeats = any(count > 1 for count in

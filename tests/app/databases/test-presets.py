@@ -66,7 +66,7 @@ def simulate(file):
 
 def judge(file, models=MODELS):
     words = [word for model in models for word in ('-m', model)]
-    return verdicts(cli('check', file, '-fjson', *words, status=(0, 3)).json)
+    return verdicts(cli('check', file, '-fjson', *words, status=(0, 3, 4)).json)
 
 
 ELECT = do(10, 'fire', node='A', timer='election')

@@ -110,8 +110,8 @@ def facts_are_skipped_and_listed():
         result = cli(*words, file, '-fjson')
         same(result.json['tested']['expectations'], ['linearizable'])
         same(result.json['skipped']['facts'], ['role of n1 is leader'])
-        contains(result.err, 'Tested: linearizable', 'election-safety',
-                 '\n1 seed-specific expectation skipped\n')
+        contains(result.err, 'Checked for: linearizable', 'election-safety',
+                 'Skipped as seed-specific: role of n1 is leader')
         cli(*words, 'raft-election')
 
 

@@ -153,7 +153,7 @@ def list_further_faults(scenario: Json, time: int) -> list[Json]:
     A protocol for which What If tries no jump must be unharmed by one of a second.
     """
     text = prose('run', save(scenario), '--what-if', f'--from={time - 1}ns', f'--to={time}ns',
-                 '--verbose', status=(0, 3))
+                 '--verbose', status=(0, 3, 4))
     lasts, = re.findall(r'delays take (.*?s)\.', text)
     jump, = re.findall(r'A clock jumps (.*?) ahead', text) or ['1 s']
     return [{'do': 'lose-disk', 'lasts': lasts.replace(' ', '')},

@@ -49,7 +49,7 @@ class Film:
 def subject_flights(path):
     """Returns the periods of the messages that lead from a client's last attempt to its result.
     ui/export/test-timetable.c checks the rest of the subject."""
-    every = cli('run', path, '--events=all', '-f', 'json', status=(0, 3)).json['events']
+    every = cli('run', path, '--events=all', '-f', 'json', status=(0, 3, 4)).json['events']
     subject = set()
     for event in every:
         step = event if event['kind'] == 'return' else {}

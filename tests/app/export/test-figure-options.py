@@ -459,7 +459,7 @@ def dropped_message_has_a_caption():
                        {'at': '800ms', 'do': 'begin', 'node': 'C'}], nodes=['C', 'P', 'Q'])
     trigger = cli('run', source, '-fjson').json['answer']['clauses'][0]['text']
     contains(Picture(source).words,
-             transcript.check('dropped-vote', 'caption', f'{trigger}.', '“YES”, P to C, drop'))
+             transcript.check('dropped-vote', 'caption', f'{trigger}.', 'vote YES, P to C, drop'))
 
 
 def names_that_look_like_labels_stay_whole():

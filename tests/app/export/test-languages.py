@@ -163,9 +163,10 @@ def names_and_values(scenario):
 
 
 def typed_settings(protocol):
-    """Matches an option, which a caveat or a cause names as the user would type it."""
+    """Matches an option, which a caveat or a cause names as the user would type it, or an action
+    that did not happen."""
     ids = [option['id'] for option in generator.describe(protocol)['options']]
-    return '|'.join([rf'“({"|".join(ids)})” \w+ “[a-z0-9-]+”',
+    return '|'.join([rf'“({"|".join(ids)})” \w+ “[a-z0-9-]+”', r'\(“[a-z-]+”:',
                      *(each for each in ids if '-' in each)])
 
 
@@ -336,7 +337,7 @@ def german_words_are_not_broken():
 def arabic_reports_have_no_escapes():
     def holds(case):
         assert '\\u' not in cli('run', case.path, '--verbose', env=real('ar'),
-                                status=(0, 1, 3)).out
+                                status=(0, 1, 3, 4)).out
 
     generator.check(holds, n_sample=14, n_full=42)
 

@@ -21,7 +21,7 @@ def case(name):
 
 
 def report(source, *options):
-    return cli('run', source, '-f', 'json', *options, status=(0, 3)).json
+    return cli('run', source, '-f', 'json', *options, status=(0, 3, 4)).json
 
 
 def texts(source):

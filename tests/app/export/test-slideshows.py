@@ -87,12 +87,11 @@ def the_last_sequence_of_the_commit_starter_is_whole_and_legible():
 
 
 def a_slide_has_the_vector_that_it_quotes():
-    deck = with_script(CLOCKS, ('10ms', 'update', 'A', {'value': 'milk'}),
-                       ('30ms', 'send', 'A', {'to': 'B'}))
+    deck = with_script(CLOCKS, ('10ms', 'local', 'A', {}), ('30ms', 'send', 'A', {'to': 'B'}))
     sentence, = transcript.check_excerpt('vector-clocks', 'send', list(map(heading, deck)),
                                          'A sends, [2,0,0], B')
     sent, = [texts(page) for page in deck if heading(page) == sentence]
-    contains(' '.join(sent), '2 0 0', 'version {A:1}')
+    contains(' '.join(sent), '2 0 0')
 
 
 def a_long_deck_ends_with_both_concurrent_events():

@@ -40,7 +40,7 @@ def plain(text):
 
 @functools.cache
 def events_of(*arguments):
-    return cli('run', *arguments, '--events', 'all', '-f', 'json', status=(0, 3)).json['events']
+    return cli('run', *arguments, '--events', 'all', '-f', 'json', status=(0, 3, 4)).json['events']
 
 
 def found(kind, pattern, at=None, start=0, end=float('inf')):

@@ -90,7 +90,7 @@ def changed_run_is_told_by_its_turning_points():
     def told(*words):
         return transcript.sentences(captions('course/stale-read', *words))
 
-    write = 'Alice, picnic = Sunday', 'East, 1 copy, asynchronous'
+    write = 'Alice, picnic = Sunday', 'East, without waiting, backup'
     slow = told('--set=network.latency=800ms')
     transcript.check_list('stale-read', 'start with a slow network', slow[:7], *write,
                           'West, Saturday', 'West, own copy', 'Bob, picnic = Saturday',

@@ -137,7 +137,8 @@ def negligent(workload, options, status):
 def a_test_without_requests_is_undecided(workload):
     for rate in ('0', '0.00001'):
         result = negligent(workload, f'--time-limit 1 --rate {rate}', 4)
-        assert re.match(r'Inconclusive: .+\nConsistency .+ is undecided', result.out), result.out
+        assert re.match(r'Inconclusive\. .+\nConsistency .+ is undecided', result.out,
+                        re.DOTALL), result.out
         assert not re.search(r'answers +holds', result.out), result.out
 
 
@@ -150,7 +151,7 @@ def a_check_without_evidence_is_undecided():
     for script, reason in (([read], 'no write was acknowledged'), ([add], 'no read succeeded'),
                            ([add, read], 'no final read succeeded')):
         write_variant('part.json', 'whole.json', clients=clients, script=script, until='2s')
-        contains(cli('run', '-v', 'part.json', '--program', NODE, status=3).out,
+        contains(cli('run', '-v', 'part.json', '--program', NODE, status=4).out,
                  f'An invariant is undecided: {reason}')
 
 

@@ -101,8 +101,8 @@ def shorter_export_names_the_files_that_it_leaves():
     os.mkdir('left')
     for other in ('a+b-final.svg', 'a+b-1.png', 'aab-9.svg', 'a+b-12345.svg'):
         Path('left', other).write_text('mine')
-    same(frames(6, 'left/a+b.svg').err, '')
-    same(frames(6, 'left/a+b.svg').err, '')
+    assert 'numbered' not in frames(6, 'left/a+b.svg').err
+    assert 'numbered' not in frames(6, 'left/a+b.svg').err
     Path('left/a+b-7.svg').write_text('mine')
     contains(frames(5, 'left/a+b.svg').err, '1 numbered file is not part', ': a+b-7.svg\n')
     for number in range(100, 160):

@@ -119,10 +119,10 @@ def any_text_is_well_formed_in_any_locale():
     name = write_variant(os.fsdecode(b'<&"\xff\x02.json'), 'plain.json', title=key,
                          expect=[{'model': 'linearizable', 'key': key}])
     env = {**os.environ, 'LC_ALL': 'C'}
-    [(suite, cases)] = junit('run', name, status=3, env=env).items()
+    [(suite, cases)] = junit('run', name, status=4, env=env).items()
     same(suite, r'<&"\xff\x02.json')
     contains(next(iter(cases)), '<a b="c">&amp;]]>', 'é😀')
-    same(cli('run', name, '-fjson', status=3, env=env).json['title'], key)
+    same(cli('run', name, '-fjson', status=4, env=env).json['title'], key)
 
 
 def tsv_has_no_formulas():
@@ -159,13 +159,12 @@ def run_does_not_pass_recorded_data():
     cli('convert', 'bound.json', '-o', 'trace.log')
     contains(cli('run', 'trace.log').out, 'Anomaly found: reader read 1 from x after writer')
     same(cli('run', 'trace.log', '-fjson').json['checked'], False)
-    same(junit('run', 'trace.log', status=3),
-         {'trace.log': {'run': 'skipped', 'anomaly': 'failure'}})
+    same(junit('run', 'trace.log', status=3), {'trace.log': {'anomaly': 'failure'}})
 
 
 def every_command_warns():
     write_variant('late.json', 'plain.json', script=[{'at': '9s', 'do': 'crash', 'node': 'n1'}])
-    saved = cli('run', 'late.json', '--save', '-').json
+    saved = cli('run', 'late.json', '--save', '-', status=4).json
     saved['saved-with']['run'] = saved['saved-with']['run'][::-1]
     Path('changed.json').write_text(json.dumps(saved))
     for line in ('run -fjson', 'check -fjson', 'monitor -fjson', 'spectrum --seeds 1 -fjson',

@@ -56,7 +56,7 @@ def run_leads_with_the_result():
     def first_line(status=0, **changes):
         return cli('run', '-v', scenario(**changes), status=status).out.splitlines()[0]
 
-    assert first_line().startswith('Passed: ')
+    assert first_line().startswith('Passed. ')
     same(first_line(expect=[SAFETY, {'model': 'linearizable'}]), first_line())
     transcript.check('unmet-measure', 'headline',
                      first_line(3, expect=[{'measure': 'lost', 'is': 7}]), 'Failed, lost is 7, 0')

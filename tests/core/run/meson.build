@@ -19,3 +19,13 @@ foreach name : [
     timeout: test_timeout,
   )
 endforeach
+
+test (
+  'updates',
+  executable ('test-run-updates', 'test-updates.c', dependencies: [run_dep, test_common]),
+  depends: quorate_cli,
+  suite: 'run',
+  env: test_env,
+  protocol: 'tap',
+  timeout: test_timeout,
+)

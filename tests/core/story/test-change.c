@@ -176,10 +176,10 @@ static char *
 state_outcome (QuoRun *run)
 {
   const char *plain = quo_run_investigate (run, QUO_DEPTH_RECOVERY, 0, NULL)->plain_sentence;
-  g_autoptr (GRegex) wording
-    = g_regex_new ("^The (running )?replicas converged on |^.* has the only live copy at the end: "
-                   "| at [0-9.]+ [mµ]?s$",
-                   0, 0, NULL);
+  g_autoptr (GRegex) wording = g_regex_new (
+    "^The (running )?replicas (converged|agree) on "
+    "|^.* has the only live copy at the end: | at ([0-9.]+ [mµ]?s|the end)(?=$|\\. )",
+    0, 0, NULL);
 
   return g_regex_replace_literal (wording, plain, -1, 0, "", 0, NULL);
 }

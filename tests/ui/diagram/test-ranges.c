@@ -202,7 +202,7 @@ the_strip_explains_many_ballots (void)
   g_assert_cmpuint (n, >, 1);
 }
 
-/* The update misses 8 of 24 nodes, and 7 of the 22 that are up. */
+/* In the end 9 of 24 nodes are no holders, and 7 of the 22 that are up. */
 static void
 the_residue_names_its_population (void)
 {
@@ -214,7 +214,7 @@ the_residue_names_its_population (void)
     "{'at': '1s', 'do': 'crash', 'node': 'n7'}, {'at': '5s', 'do': 'crash', 'node': 'n1'}]} ");
   g_autoptr (QuoScene) scene = fixture_picture ("spread", run);
 
-  fixture_find_text (scene, "Residue: 31.8 % of live nodes, 33.3 % of all");
+  fixture_find_text (scene, "Residue: 31.8 % of live nodes, 37.5 % of all");
 }
 
 static void

@@ -717,8 +717,8 @@ convergence_is_not_both_pending_and_done (void)
   g_autoptr (QuoRun) run = scenario_run (scenario);
   g_autofree char *text = outline (run, (QuoStoryRequest){ .is_bare = TRUE });
 
-  assert_matches (text, "*converge if the run continues*");
-  g_assert_null (strstr (text, "converged"));
+  assert_matches (text, "*converged on x*");
+  g_assert_null (strstr (text, "settling"));
 }
 
 int

@@ -221,22 +221,23 @@ a_count_is_dated_until_a_node_loses_the_update (guint seed, const char *scenario
     }
 }
 
-/* n2 crashes before the update, and n3 after it has it. n4 and n5 may be out of reach. */
+/* n2 crashes before the update. n4 and n5 may be out of reach, and n3 may crash after it has it. */
 static void
 crashed_nodes_are_counted_apart (void)
 {
   static const char *const cases[][3]
     = { { "", "Never reached: 0 live, 1 crashed", "Never reached: 1 (crashed n2)" },
         { ", {'at': '0s', 'do': 'partition', 'groups': [['n4', 'n5']]}",
-          "* reached: 2 live, 1 crashed", "* reached: 3 (crashed n2, n4, n5)" } };
+          "* reached: 2 live, 1 crashed", "* reached: 3 (crashed n2, n4, n5)" },
+        { ", {'at': '1900ms', 'do': 'crash', 'node': 'n3'}", "Without the update: 2",
+          "Without the update: 2" } };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
       g_autofree char *json = g_strdup_printf (
         "{'quorate': 1, 'protocol': 'gossip', 'nodes': 8, 'until': '2s', 'options': {'interval':"
         " '50ms', 'stop': 'never'}, 'script': [{'at': '0s', 'do': 'crash', 'node': 'n2'},"
-        " {'at': '20ms', 'do': 'update', 'node': 'n1', 'key': 'x', 'value': 1},"
-        " {'at': '1900ms', 'do': 'crash', 'node': 'n3'}%s]}",
+        " {'at': '20ms', 'do': 'update', 'node': 'n1', 'key': 'x', 'value': 1}%s]}",
         cases[i][0]);
       g_autoptr (QuoRun) run = fixture_run (json);
       g_autoptr (QuoScene) pane = draw_pane (run, "spread", 2000, FALSE);
@@ -253,7 +254,7 @@ crashed_nodes_are_no_residue (guint seed, const char *scenario)
   g_autoptr (QuoRun) run = fixture_run (scenario);
   g_autoptr (QuoScene) scene = draw_pane (run, "spread", 3000, FALSE);
 
-  fixture_find_text (scene, "Never reached: 0 live, 191 crashed");
+  fixture_find_text (scene, "Without the update: 200");
   fixture_find_text (scene, "The update reached every live node.");
 }
 

@@ -195,7 +195,7 @@ an_informed_node_that_crashed_is_counted (void)
 
   fixture_find_text (down, "0 of 20 nodes updated*");
   fixture_find_text (down, "1 more was informed but is down*2 crashed");
-  fixture_find_text (down, "* reached: 18 live, 1 crashed");
+  fixture_find_text (down, "Without the update: 20");
   view.interaction.time = 1500 * QUO_MILLISECOND;
 
   g_autoptr(QuoScene) restarted = fixture_draw (diagram, &view);

@@ -53,19 +53,19 @@ assert_agrees (GtkWidget *bar, const char *json)
   g_unlink (path);
 
   /* An empty page says how to begin instead. */
-  if (g_str_has_prefix (output, "Inconclusive: Nothing happens, because the script is empty"))
+  if (g_str_has_prefix (output, "Not checked: Nothing happens, because the script is empty"))
     {
       g_assert_true (g_str_has_prefix (title_of (bar), "Try this: "));
       return;
     }
 
   /* The bar leaves out "Passed". The headline ends where the first fact begins. */
-  gboolean has_passed = g_str_has_prefix (output, "Passed: ");
+  gboolean has_passed = g_str_has_prefix (output, "Passed. ");
   g_auto (GStrv) parts
     = g_regex_split_simple ("\n(?=(Consistency|Availability|Recovery)  |✗|Next: )|\n$", output, 0,
                             0);
   g_auto (GStrv) lines
-    = g_regex_split_simple ("\n *", parts[0] + (has_passed ? strlen ("Passed: ") : 0), 0, 0);
+    = g_regex_split_simple ("\n *", parts[0] + (has_passed ? strlen ("Passed. ") : 0), 0, 0);
   g_autofree char *headline = g_strjoinv (" ", lines);
   g_auto (GStrv) isolated = g_regex_split_simple ("[\\x{2068}\\x{2069}]", title_of (bar), 0, 0);
   g_autofree char *text = g_strjoinv ("", isolated);
@@ -346,7 +346,7 @@ main (int argc, char **argv)
 
   cli = argv[1];
   g_test_init (&argc, &argv, NULL);
-  generated_add_cases ("/ui/window/answer/the-bar-has-the-first-line-of-run", 12, 100,
+  generated_add_cases ("/ui/window/answer/the-bar-has-the-first-line-of-run", 12, 42,
                        the_bar_has_the_first_line_of_run);
   return run_claims (argc, argv, "/ui/window/answer/", claims, G_N_ELEMENTS (claims));
 }

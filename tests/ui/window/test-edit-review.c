@@ -87,7 +87,7 @@ a_heal_plays_the_step_down (Fixture *fixture, gconstpointer data)
 static void
 a_reason_is_in_the_bar_or_in_the_diagram (Fixture *fixture, gconstpointer data)
 {
-  const char *reason = "A knows of 1 copy";
+  const char *reason = "A answers without";
   const char *const tabs[] = { "Figure", "Network" };
 
   open_at_end (fixture, "Primary-backup");

@@ -164,7 +164,7 @@ the_displayed_model_is_tested_and_facts_are_not (Fixture *fixture, gconstpointer
     g_assert_cmpint (quo_seeds_get (seeds, i)->result == QUO_TRIAL_PASSED, ==,
                      is_as_expected (explicit, i + 1));
   g_assert_true (shows (panel, "Linearizability violated in"));
-  g_assert_true (shows (panel, "Tested: Linearizability"));
+  g_assert_true (shows (panel, "Checked for: Linearizability"));
   g_assert_true (shows (panel, "1 seed-specific expectation skipped"));
 
   press_button (panel, "Next");
@@ -233,7 +233,7 @@ search_tests_the_displayed_model (Fixture *fixture, gconstpointer data)
   go_to_page (fixture, "results");
   panel = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_SEARCH_PANEL);
   press_button (panel, "Find a Counterexa");
-  wait_until (shows (panel, "Tested: Linearizability"));
+  wait_until (shows (panel, "Checked for: Linearizability"));
   g_assert_true (shows (panel, "Reopen Result"));
   g_assert_true (shows (panel, "1 seed-specific expectation skipped"));
 

@@ -588,24 +588,32 @@ a_pass_has_a_sign_only_for_an_expectation_or_for_luck (Fixture *fixture, gconstp
       g_assert_cmpint (shows (bar, "✓"), ==, expects);
       g_assert_cmpint (shows (bar, " holds."), ==, expects);
     }
-  open_starter (fixture, "start/gossip");
+  open_starter (fixture, "start/quorum-store");
 
-  g_autoptr (QuoScenario) lucky
-    = quo_scenario_with_value (quo_document_scenario (fixture->document), "/options/stop", "coin",
-                               NULL);
+  static const char *const edits[][2] = { { "/options/read-quorum", "1" },
+                                          { "/options/write-quorum", "1" },
+                                          { "/network/loss", "0.3" },
+                                          { "/seed", "2" } };
+  g_autoptr (QuoScenario) lucky = quo_scenario_ref (quo_document_scenario (fixture->document));
 
+  for (guint i = 0; i < G_N_ELEMENTS (edits); i++)
+    {
+      g_autoptr (QuoScenario) before = lucky;
+
+      lucky = quo_scenario_with_value (before, edits[i][0], edits[i][1], NULL);
+    }
   g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
-  quo_document_edit (fixture->document, lucky, "Stop at random", TRUE);
+  quo_document_edit (fixture->document, lucky, "Lose messages", TRUE);
   finish (fixture);
-  g_assert_true (shows (bar, "reached all 12 nodes") && shows (bar, "!"));
+  g_assert_true (shows (bar, "converged") && shows (bar, "!"));
 
   g_autoptr (GString) text = g_string_new (quo_sentence_bar_text (part ("text")));
 
   /* The bar joins its lines if it lacks room. */
   g_string_replace (text, "\u2028", " ", 0);
-  transcript_check (PROGRAM, "lucky-gossip", "bar", text->str);
-  assert_mentions (text->str, "chance", "7 of 10");
-  g_assert_true (shows (bar, "7 of 10"));
+  transcript_check (PROGRAM, "lucky-read", "bar", text->str);
+  assert_mentions (text->str, "chance", "5 of 10");
+  g_assert_true (shows (bar, "5 of 10"));
   g_assert_true (gtk_widget_has_css_class (bar, "undecided"));
   do_action (fixture, "win.undo");
   g_assert_false (shows (bar, "Harm in"));

@@ -34,6 +34,5 @@ diagram_sources += files (
   'updates/bodies.c',
   'updates/broadcasts.c',
   'updates/census.c',
-  'updates/updates.c',
   'wrap.c',
 )

@@ -59,7 +59,7 @@ describe (QuoFactDetails *self, const QuoAnswer *answer)
   if (self->aspect == QUO_ASPECT_CONSISTENCY)
     return quo_document_describe_check (self->document, TRUE);
   if (self->aspect == QUO_ASPECT_AVAILABILITY)
-    return describe_service (&answer->service);
+    return describe_service (&answer->observed);
   return describe_recovery (answer->recovery);
 }
 

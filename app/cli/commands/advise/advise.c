@@ -6,7 +6,7 @@
 #include "cli/options/help.h"
 #include "cli/options/overrides.h"
 #include "cli/output/warnings.h"
-#include "cli/report/anomaly.h"
+#include "cli/report/result.h"
 #include "cli/report/picture.h"
 
 #include "base/system.h"

@@ -211,38 +211,64 @@ quo_command_list (int    argc,
   return QUO_EXIT_OK;
 }
 
+/* Reports a name that is no starter, and then returns FALSE. @name may be NULL. */
+static gboolean
+check_starter (const char *name)
+{
+  g_auto (GStrv) names = quo_cli_starter_names ();
+  g_autofree char *choices = g_strjoinv (", ", names);
+
+  if (name != NULL && g_strv_contains ((const char * const *) names, name))
+    return TRUE;
+
+  const char *guess = name != NULL ? quo_suggest_name (name, (const char * const *) names) : NULL;
+
+  if (guess != NULL)
+    quo_cli_usage (_("unknown starter “%s”; did you mean “%s”?"), name, guess);
+  else
+    quo_cli_usage (_("expected one of these starters: %s"), choices);
+
+  return FALSE;
+}
+
 QuoExit
 quo_command_new (int    argc,
                  char **argv)
 {
-  const GOptionEntry entries[] = { { NULL } };
+  g_autofree char *original = NULL;
+  g_autofree char *output = NULL;
+  const GOptionEntry entries[] = {
+    { "from", 0, 0, G_OPTION_ARG_STRING, &original,
+      N_("Copy this bundled scenario instead of a starter"), "NAME" },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &output,
+      N_("Output file (default: standard output)"), "OUT" },
+    { NULL }
+  };
+  g_autoptr (GError) error = NULL;
   QuoExit status;
 
   if (!quo_cli_parse ("new STARTER", entries, &argc, &argv, &status))
     return status;
-
-  g_auto (GStrv) names = quo_cli_starter_names ();
-  g_autofree char *choices = g_strjoinv (", ", names);
-
-  if (argc != 2 || !g_strv_contains ((const char * const *) names, argv[1]))
+  if (original != NULL && argc > 1)
+    return quo_cli_usage ("%s", _("give either a starter or --from, but not both"));
+  if (original != NULL)
     {
-      const char *guess = argc == 2 ? quo_suggest_name (argv[1], (const char * const *) names) : NULL;
+      g_autoptr (QuoScenario) copy = quo_cli_load (original, NULL, &error);
 
-      return guess != NULL
-             ? quo_cli_usage (_("unknown starter “%s”; did you mean “%s”?"), argv[1], guess)
-             : quo_cli_usage (_("expected one of these starters: %s"), choices);
+      if (copy == NULL)
+        return quo_cli_fail (error);
+
+      return quo_cli_write (copy, output) ? QUO_EXIT_OK : QUO_EXIT_INPUT;
     }
+  if (!check_starter (argc == 2 ? argv[1] : NULL))
+    return QUO_EXIT_USAGE;
 
   g_autofree char *path = quo_starter_path (argv[1]);
-  g_autoptr (GError) error = NULL;
   g_autoptr (QuoScenario) sketch = quo_scenario_new_from_starter (path, &error);
+  g_autofree char *text = sketch != NULL ? quo_scenario_to_json (sketch) : NULL;
 
-  if (sketch == NULL)
+  if (text == NULL || !quo_cli_output (output, text, strlen (text), &error))
     return quo_cli_fail (error);
-
-  g_autofree char *text = quo_scenario_to_json (sketch);
-
-  g_print ("%s", text);
 
   return QUO_EXIT_OK;
 }

@@ -4,7 +4,7 @@
 
 #include "cli/commands/explore/search.h"
 
-#include "cli/report/anomaly.h"
+#include "cli/report/result.h"
 #include "cli/output/interrupt.h"
 #include "cli/options/program.h"
 #include "cli/output/warnings.h"

@@ -229,7 +229,7 @@ word_caveats (QuoRun *run, const GArray *caveats)
       && !quo_scenario_has_programs (quo_run_scenario (run)))
     defaults = quo_run_describe_defaults (run);
   if (defaults != NULL)
-    g_ptr_array_add (texts, g_strdup_printf (_ ("In this simulation, %s."), defaults));
+    g_ptr_array_add (texts, g_steal_pointer (&defaults));
 
   return texts;
 }

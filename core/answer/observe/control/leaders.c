@@ -10,9 +10,11 @@
 #include "answer/observe/control/control-private.h"
 
 #include "answer/observe/work.h"
+#include "answer/reaction.h"
 #include "answer/vacancies.h"
 #include "monitor/monitor.h"
 #include "sim/pending-events.h"
+#include "sim/results/step-bounds.h"
 #include "trace/consensus.h"
 #include "trace/fault-log.h"
 
@@ -22,6 +24,10 @@ static const QuoFindingKind kind_leader = { "leader", QUO_CLASS_PURPOSE };
 static const QuoFindingKind kind_initial_leader = { "leader", QUO_CLASS_DETAIL };
 static const QuoFindingKind kind_vacancy = { "time-without-leader", QUO_CLASS_DETAIL };
 const QuoFindingKind quo_kind_deposed = { "deposed-leader", QUO_CLASS_PURPOSE };
+static const QuoFindingKind kind_disrupted
+  = { "disrupted-leader", QUO_CLASS_PURPOSE, .is_aside = TRUE, .is_disturbance = TRUE };
+const QuoFindingKind quo_kind_was_without_quorum
+  = { "was-without-quorum", QUO_CLASS_DETAIL, .is_aside = TRUE };
 static const QuoFindingKind kind_chosen = { "chosen", QUO_CLASS_PURPOSE };
 
 typedef struct
@@ -39,6 +45,7 @@ typedef struct
   gboolean is_vacant;
   QuoTime vacancy;         /* in all, since the first election */
   QuoFinishedWait longest; /* vacancy, whose subject is the leader before it */
+  guint32 disruption;      /* the first delivery that left the cluster without its leader, or 0 */
   guint n_changes;
   gboolean has_overlap;
   QuoRoleTransition
@@ -105,6 +112,32 @@ count_vacancy (Leaders *self, QuoSurvey *c, QuoLeaderlessPeriod vacancy)
     g_array_append_val (c->vacancies, vacancy);
 }
 
+/* Whether in @turn, @leader yields to the later epoch of a message, after some fault. */
+static gboolean
+is_disruption (QuoSurvey *c, const QuoRoleTransition *leader, const QuoRoleTransition *turn)
+{
+  guint32 last = quo_sim_step_last (c->sim, turn->event);
+
+  return turn->node == leader->node && quo_run_first_fault (c->run) < turn->event
+         && quo_trace_kind (c->trace, quo_trace_step (c->trace, turn->event)) == QUO_EVENT_DELIVER
+         && quo_control_turn (c, turn->node, last).epoch > leader->epoch;
+}
+
+static void
+add_disruption (QuoSurvey *c, guint32 delivery)
+{
+  QuoFinding *finding = quo_survey_add (c, &kind_disrupted, FALSE, delivery);
+  guint sender = quo_trace_node (c->trace, quo_trace_cause (c->trace, delivery));
+
+  quo_finding_add_node (finding, sender);
+  quo_finding_describe (finding, _ ("Disruption"),
+                        /* Translators: two nodes, a time, and “leader”, “primary” or “head”. */
+                        _ ("%s deposed %s at %s, although there was no other %s"),
+                        quo_survey_node (c, sender),
+                        quo_survey_node (c, quo_trace_node (c->trace, delivery)),
+                        quo_survey_time (c, finding->time), quo_control_title (c));
+}
+
 /* Finds the leader after all the turns of one instant, of which @turn is the last that matters. */
 static void
 settle (Leaders *self, QuoSurvey *c, const QuoRoleTransition *turn)
@@ -132,6 +165,8 @@ settle (Leaders *self, QuoSurvey *c, const QuoRoleTransition *turn)
   if (!self->is_vacant)
     self->lost = turn->event;
   self->is_vacant = best == NULL;
+  if (best == NULL && self->disruption == 0 && is_disruption (c, &self->leader, turn))
+    self->disruption = quo_trace_step (c->trace, turn->event);
   if (best == NULL)
     return;
   count_vacancy (self, c, (QuoLeaderlessPeriod){ self->lost, turn->event, best->node });
@@ -367,8 +402,17 @@ report_regained_quorum (QuoSurvey *c, const QuoRoleTransition *leader, guint8 *i
       since = loss;
       repair = faults[n]->end;
     }
-  if (since != QUO_NO_EVENT)
-    report (c, since, quo_trace_time (c->trace, repair));
+  if (since == QUO_NO_EVENT)
+    return;
+
+  QuoFinding *finding = quo_survey_add (c, &quo_kind_was_without_quorum, FALSE, since);
+
+  finding->until = quo_trace_time (c->trace, repair);
+  quo_finding_describe (finding, _ ("No quorum"), _ ("%s had no quorum from %s to %s"),
+                        quo_survey_node (c, leader->node),
+                        quo_survey_time (c, MAX (finding->time, leader->time)),
+                        quo_survey_time (c, finding->until));
+  report (c, since, finding->until);
 }
 
 static void
@@ -380,8 +424,7 @@ add_no_quorum (QuoSurvey *c, const QuoRoleTransition *turn)
 
   if (since == QUO_NO_EVENT)
     {
-      if (c->work != NULL)
-        report_regained_quorum (c, turn, is_reached);
+      report_regained_quorum (c, turn, is_reached);
       return;
     }
 
@@ -539,6 +582,8 @@ quo_control_leaders (QuoSurvey *control)
     quo_control_primaries (control, &self.leader);
   report_open_rivalry (&self, control);
   add_outage (control, &self.longest);
+  if (self.disruption != 0)
+    add_disruption (control, self.disruption);
   quo_control_operators (control);
 }
 

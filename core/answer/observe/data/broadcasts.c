@@ -328,7 +328,17 @@ add_hold (QuoSurvey *self, guint32 event, guint32 end)
                         quo_survey_time (self, finding->until));
 }
 
-/* Reports the longest wait among the first messages or writes that were held back. */
+static gboolean
+crashes_between (QuoSurvey *self, guint node, guint32 first, guint32 end)
+{
+  quo_each_event (crash, self->trace, QUO_EVENT_CRASH, first, end)
+    if (crash.node == node)
+      return TRUE;
+  return FALSE;
+}
+
+/* Reports the longest wait among the first messages or writes that were held back. A crash may have
+ * discarded one, so that a later release is that of another copy. */
 void
 quo_survey_holds (QuoSurvey *self)
 {
@@ -346,7 +356,7 @@ quo_survey_holds (QuoSurvey *self)
         = (end != QUO_NO_EVENT ? quo_trace_time (self->trace, end) : quo_run_end (self->run))
           - quo_trace_time (self->trace, i);
 
-      if (wait <= longest)
+      if (wait <= longest || crashes_between (self, hold.node, i, end))
         continue;
       longest = wait;
       event = i;

@@ -13,6 +13,8 @@
 #define COPIES_MAX 16
 
 const QuoFindingKind quo_kind_siblings = { "siblings", QUO_CLASS_DETAIL };
+static const QuoFindingKind kind_unseen
+  = { "not-yet-converged", QUO_CLASS_DETAIL, .is_aside = TRUE };
 static const QuoFindingKind kind_unsettled
   = { "not-yet-converged", QUO_CLASS_PURPOSE, QUO_MODEL_BIT (QUO_MODEL_EVENTUAL) };
 
@@ -193,8 +195,12 @@ add_divergence (QuoSurvey *self, const QuoFinalKey *key, guint n_keys, QuoWorkSt
     = work_status == QUO_WORK_STATUS_UNTESTED && !self->semantics->has_lone_reads;
   gboolean is_harm = !may_be_hidden && quo_survey_judge (self, finding, work_status);
 
+  /* The list has only applied values, so it could contradict the entries of a log. */
+  gboolean is_misleading = work_status == QUO_WORK_STATUS_UNSEEN
+                           && quo_declaration_find_use (self->declaration, QUO_USE_LOG) >= 0;
+
   if (!is_harm)
-    finding->kind = &kind_unsettled;
+    finding->kind = is_misleading ? &kind_unseen : &kind_unsettled;
   finding->count = n_keys;
   if (n_keys > 1)
     list = quo_survey_text (self,

@@ -98,9 +98,6 @@ choose_clocks (QuoSlideshow *self, const QuoSlideshowRequest *request)
   usual.is_bare = TRUE;
   if (quo_figure_choose (self->beats->run, &usual) == request->view)
     self->picture = usual;
-  /* The sentences quote vector clocks, even where the default figure has only version vectors. */
-  if (!hides_vectors)
-    self->picture.hidden &= ~(guint) QUO_FIGURE_VECTORS;
   self->picture.hidden |= QUO_FIGURE_LAMPORT;
   if ((request->shows_lamport || hides_vectors)
       && (request->picture.hidden & QUO_FIGURE_LAMPORT) == 0)

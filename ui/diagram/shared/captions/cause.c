@@ -30,7 +30,7 @@ has_own_reason (const QuoFinding *finding, QuoRun *run)
 static char *
 select_for_harm (QuoRun *run, const QuoAnswer *answer, gboolean omits_faults)
 {
-  const QuoAnswerCause *cause = answer->cause;
+  const QuoAnswerCause *cause = answer->subject.cause;
   gboolean is_election = answer->main->kind == &quo_kind_no_leader;
   gboolean is_explained = has_own_reason (cause->finding, run);
   const char *reason
@@ -56,12 +56,12 @@ quo_caption_cause (QuoRun *run,
                    gboolean omits_faults)
 {
   if (finding->standing == QUO_STANDING_HARM)
-    return finding == answer->main && answer->cause != NULL
+    return finding == answer->main && answer->subject.cause != NULL
              ? select_for_harm (run, answer, omits_faults)
              : g_strdup (finding->cause);
   if (omits_faults)
-    return answer->cause != NULL && answer->cause->has_moved_client
-             ? g_strdup (answer->cause->mechanism)
+    return answer->subject.cause != NULL && answer->subject.cause->has_moved_client
+             ? g_strdup (answer->subject.cause->mechanism)
              : NULL;
   if (quo_run_scenario (run) == NULL)
     return NULL;

@@ -5,7 +5,7 @@
  * of one key have different ones. Views ask QuoWriters, which owns these. */
 
 #include "cards/cards.h"
-#include "diagram/shared/updates/updates.h"
+#include "run/updates.h"
 
 G_BEGIN_DECLS
 

@@ -10,8 +10,8 @@
 
 #include "cards/cards.h"
 #include "diagram/shared/style/palette.h"
-#include "diagram/shared/updates/updates.h"
 #include "run/index.h"
+#include "run/updates.h"
 
 G_BEGIN_DECLS
 

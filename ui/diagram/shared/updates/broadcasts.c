@@ -42,7 +42,7 @@ inform (QuoUpdate *update, guint node, guint32 event)
   if (update->is_informed[node])
     return;
   update->is_informed[node] = TRUE;
-  g_array_append_val (update->arrivals, event);
+  quo_update_add_change (update, event, TRUE);
 }
 
 static gboolean
@@ -67,7 +67,7 @@ add_origin (QuoUpdates *self, const QuoFlight *request)
       update = g_new0 (QuoUpdate, 1);
       update->event = request->end;
       update->key = request->value;
-      update->arrivals = g_array_new (FALSE, FALSE, sizeof (guint32));
+      update->changes = g_array_new (FALSE, FALSE, sizeof (QuoHolderChange));
       update->is_informed = g_new0 (guint8, quo_trace_n_nodes (self->trace));
       g_hash_table_insert (self->set, g_strdup (text), update);
       g_ptr_array_add (self->all, update);
@@ -129,7 +129,8 @@ quo_broadcasts_is_carried (const QuoUpdates *self, const QuoUpdate *update, cons
 static QuoTime
 delay_of (const QuoUpdates *self, const QuoUpdate *update, guint nth)
 {
-  guint32 event = g_array_index (update->arrivals, guint32, MIN (nth, update->arrivals->len - 1));
+  guint32 event
+    = g_array_index (update->changes, QuoHolderChange, MIN (nth, update->changes->len - 1)).event;
 
   return quo_trace_time (self->trace, event) - quo_trace_time (self->trace, update->event);
 }
@@ -165,8 +166,8 @@ quo_broadcasts_find_worst (const QuoUpdates *self, guint n_begun)
 
       if (is_missed (self, update))
         return i;
-      if (update->arrivals->len != other->arrivals->len
-            ? update->arrivals->len < other->arrivals->len
+      if (update->changes->len != other->changes->len
+            ? update->changes->len < other->changes->len
             : delay_of (self, update, G_MAXUINT) > delay_of (self, other, G_MAXUINT))
         worst = i;
     }

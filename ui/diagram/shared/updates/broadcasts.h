@@ -5,7 +5,7 @@
 /* The updates of a program that runs the broadcast or g-set workload. Its state is hidden, so a
  * node counts as informed once it has received the value or returned it in a read. */
 
-#include "diagram/shared/updates/updates.h"
+#include "run/updates.h"
 
 G_BEGIN_DECLS
 

@@ -323,7 +323,7 @@ seek (QuoNetworkFrame *frame)
   if (self->rumor == NULL)
     return;
   quo_rounds_choose (self->rounds, frame->time, find_subject (self, view));
-  frame->n_reached = quo_rounds_n_reached (self->rounds, frame->time);
+  frame->n_reached = quo_rounds_n_contacts (self->rounds, frame->time);
   quo_holdings_seek (self->rumor->holdings, frame->replay);
 }
 

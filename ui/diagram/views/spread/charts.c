@@ -13,9 +13,8 @@
 
 #include <math.h>
 
-#define LINE       16.0
-#define PLOT_MIN   24.0
-#define POINTS_MAX (2 * QUO_SPREAD_COLUMNS_MAX)
+#define LINE     16.0
+#define PLOT_MIN 24.0
 
 typedef struct
 {
@@ -81,7 +80,7 @@ begin_plot (QuoSpreadFrame *frame, QuoBox card, const char *title)
   return (Plot){ .frame = frame,
                  .card = card,
                  .key = quo_glyph_point (card.x + QUO_CARD_PAD, card.y + QUO_CARD_HEAD + 4),
-                 .n_shown = frame->n_reached > 0 ? MIN (now + 1, self->n_columns) : 0 };
+                 .n_shown = frame->n_contacts > 0 ? MIN (now + 1, self->n_columns) : 0 };
 }
 
 /* Adds an entry to the legend: a line in @pen, if there is one, and a text. */
@@ -208,11 +207,11 @@ static void
 draw_preview (Plot *plot)
 {
   QuoSpread *self = plot->frame->self;
-  QuoPoint points[POINTS_MAX];
+  QuoPoint points[QUO_SPREAD_POINTS_MAX];
 
   for (guint column = 0; column < self->n_columns; column++)
     {
-      double n = quo_rounds_n_reached (self->rounds, quo_spread_column_end (self, column));
+      double n = quo_rounds_n_holders (self->rounds, quo_spread_column_end (self, column));
 
       points[column] = quo_glyph_point (column_x (plot, column), value_y (plot, n / self->n_nodes));
     }
@@ -224,11 +223,11 @@ static void
 draw_previous (Plot *plot, const QuoPen *pen)
 {
   QuoSpread *self = plot->frame->self;
-  QuoPoint points[POINTS_MAX];
+  QuoPoint points[QUO_SPREAD_POINTS_MAX];
 
   for (guint column = 0; column < self->n_columns; column++)
     {
-      double n = quo_rounds_n_reached (self->previous,
+      double n = quo_rounds_n_holders (self->previous,
                                        quo_rounds_end (self->previous, column * self->step));
 
       points[column]
@@ -242,15 +241,15 @@ draw_measured (Plot *plot, const QuoPen *reached_pen, const QuoPen *spreading_pe
 {
   QuoSpreadFrame *frame = plot->frame;
   QuoSpread *self = frame->self;
-  QuoPoint reached[POINTS_MAX], spreading[POINTS_MAX];
-  guint counts[POINTS_MAX];
+  QuoPoint reached[QUO_SPREAD_POINTS_MAX], spreading[QUO_SPREAD_POINTS_MAX];
+  guint counts[QUO_SPREAD_POINTS_MAX];
 
   for (guint column = 0; column < plot->n_shown; column++)
     {
       QuoTime time = MIN (quo_spread_column_end (self, column), frame->time);
       double x = column_x (plot, column), n = self->n_nodes;
 
-      counts[column] = quo_rounds_n_reached (self->rounds, time);
+      counts[column] = quo_rounds_n_holders (self->rounds, time);
       reached[column] = quo_glyph_point (x, value_y (plot, counts[column] / n));
       spreading[column]
         = quo_glyph_point (x, value_y (plot, quo_spread_n_spreading (self, time) / n));
@@ -260,14 +259,17 @@ draw_measured (Plot *plot, const QuoPen *reached_pen, const QuoPen *spreading_pe
   guint last = MAX (plot->n_shown, 1) - 1;
 
   if (previews (plot) && last > 0 && counts[last] == counts[last - 1]
-      && counts[last] < quo_rounds_n_reached (self->rounds, quo_spread_column_end (self, last)))
+      && counts[last] < quo_rounds_n_holders (self->rounds, quo_spread_column_end (self, last)))
     plot->n_shown--;
   if (plot->n_shown > 1 && self->roles != NULL)
     quo_scene_add_polyline (frame->scene, spreading_pen, spreading, plot->n_shown);
   if (plot->n_shown > 1)
     quo_scene_add_polyline (frame->scene, reached_pen, reached, plot->n_shown);
-  for (guint column = 0; column < MIN (plot->n_shown, self->n_tree_columns); column++)
+  for (guint column = 0; column < plot->n_shown; column++)
     {
+      if (column >= self->n_tree_columns && column > 0 && counts[column] == counts[column - 1])
+        continue;
+
       g_autofree char *title
         = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "round %u: %u of %u node reached",
                                         "round %u: %u of %u nodes reached", self->n_nodes),
@@ -294,10 +296,10 @@ quo_spread_draw_curve (QuoSpreadFrame *frame, QuoBox card)
                       .dash = QUO_DASH_DASHED,
                       .width = 1.5F,
                       .title = _ ("Nodes reached before the edit") };
-  QuoPoint points[POINTS_MAX];
+  QuoPoint points[QUO_SPREAD_POINTS_MAX];
 
   /* Beside the graph, no title says which of several updates this is. */
-  g_autofree char *update = frame->view->viewport.is_beside_graph && frame->n_reached > 0
+  g_autofree char *update = frame->view->viewport.is_beside_graph && frame->n_contacts > 0
                               ? quo_rounds_name (self->rounds)
                               : NULL;
 
@@ -371,14 +373,12 @@ draw_bar (Plot *plot, guint column, guint n, guint n_useful, guint most)
                     x, top - 8, text);
 }
 
-/* A message is useful if it is its receiver's first contact. */
 char *
 quo_spread_messages_text (const QuoSpreadFrame *frame)
 {
-  guint n = quo_spread_n_messages (frame->self, frame->time), n_useful = 0;
+  guint n = quo_spread_n_messages (frame->self, frame->time);
+  guint n_useful = quo_rounds_n_useful (frame->self->rounds, frame->time);
 
-  for (guint place = 0; place < frame->n_reached; place++)
-    n_useful += quo_rounds_contact (frame->self->rounds, place)->parent != G_MAXUINT;
   return g_strdup_printf (_ ("Update messages: %u useful, %u redundant"), n_useful,
                           n - MIN (n, n_useful));
 }
@@ -388,8 +388,8 @@ quo_spread_draw_messages (QuoSpreadFrame *frame, QuoBox card)
 {
   QuoSpread *self = frame->self;
   Plot plot = begin_plot (frame, card, _ ("Update messages"));
-  guint all[POINTS_MAX + 1] = { 0 }, useful[POINTS_MAX + 1] = { 0 }, most = 1, place = 0;
-  guint totals[POINTS_MAX] = { 0 };
+  guint all[QUO_SPREAD_POINTS_MAX + 1] = { 0 }, useful[QUO_SPREAD_POINTS_MAX + 1] = { 0 }, most = 1;
+  guint totals[QUO_SPREAD_POINTS_MAX] = { 0 };
 
   for (guint column = 0; column < self->n_columns; column++)
     {
@@ -402,9 +402,7 @@ quo_spread_draw_messages (QuoSpreadFrame *frame, QuoBox card)
       QuoTime time = MIN (quo_spread_column_end (self, column), frame->time);
 
       all[column + 1] = quo_spread_n_messages (self, time);
-      useful[column + 1] = useful[column];
-      for (guint end = quo_rounds_n_reached (self->rounds, time); place < end; place++)
-        useful[column + 1] += quo_rounds_contact (self->rounds, place)->parent != G_MAXUINT;
+      useful[column + 1] = quo_rounds_n_useful (self->rounds, time);
     }
 
   g_autofree char *text

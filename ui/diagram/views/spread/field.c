@@ -168,8 +168,8 @@ draw_contacts (Field *field)
 {
   const QuoRounds *rounds = field->self->rounds;
   QuoTime now = field->view->interaction.time, round = rounds->epidemic.round;
-  guint end = quo_rounds_n_reached (rounds, now + round), n = 0;
-  gboolean are_few = quo_rounds_n_reached (rounds, now) <= ARROWS_MAX / 2;
+  guint end = quo_rounds_n_contacts (rounds, now + round), n = 0;
+  gboolean are_few = quo_rounds_n_contacts (rounds, now) <= ARROWS_MAX / 2;
 
   for (guint place = end; place-- > 0 && n < ARROWS_MAX;)
     {
@@ -292,15 +292,15 @@ draw_curve (Field *field, QuoBox box)
       points[i]
         = quo_glyph_point (box.x + box.width * (double) (time - start) / (double) (end - start),
                            bottom
-                             - box.height * (double) quo_rounds_n_reached (rounds, time)
+                             - box.height * (double) quo_rounds_n_holders (rounds, time)
                                  / field->self->n_nodes);
     }
   quo_scene_add_line (field->scene, QUO_PEN (.style = QUO_STYLE_AXIS), box.x, bottom,
                       box.x + box.width, bottom);
   quo_scene_add_line (field->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .dash = QUO_DASH_DASHED),
                       box.x, box.y, box.x + box.width, box.y);
-  quo_scene_add_printf (field->scene, &text, box.x, box.y - 5, _ ("ever reached: %u of %u"),
-                        quo_rounds_n_reached (rounds, field->view->interaction.time),
+  quo_scene_add_printf (field->scene, &text, box.x, box.y - 5, _ ("reached: %u of %u"),
+                        quo_rounds_n_holders (rounds, field->view->interaction.time),
                         field->self->n_nodes);
   if (field->view->interaction.time < start || rounds->contacts->len == 0)
     return;

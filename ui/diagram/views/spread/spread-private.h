@@ -74,13 +74,17 @@ typedef struct
   double *graph; /* the nodes' x, then their y, from 0 to 1; NULL if all nodes are linked */
 } QuoSpread;
 
+/* A chart has at most so many columns. */
+#define QUO_SPREAD_POINTS_MAX (2 * QUO_SPREAD_COLUMNS_MAX)
+
 typedef struct
 {
   QuoSpread *self;
   const QuoView *view;
   QuoScene *scene;
-  QuoTime time;    /* shown */
-  guint n_reached; /* until then */
+  QuoTime time;         /* shown */
+  guint n_contacts;     /* until then */
+  QuoHolderChange last; /* likewise */
   QuoHeldValue held;
 } QuoSpreadFrame;
 

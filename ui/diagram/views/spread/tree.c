@@ -145,7 +145,7 @@ count_fullest (const QuoSpread *self)
 
   for (guint column = 0; column < self->n_tree_columns; column++)
     {
-      guint after = quo_rounds_n_reached (self->rounds, quo_spread_column_end (self, column));
+      guint after = quo_rounds_n_contacts (self->rounds, quo_spread_column_end (self, column));
 
       most = MAX (most, after - before);
       before = after;
@@ -160,10 +160,10 @@ draw_crowd (const Tree *tree, guint column, double x)
   QuoSpreadFrame *frame = tree->frame;
   const QuoRounds *rounds = frame->self->rounds;
   guint before = column > 0
-                   ? quo_rounds_n_reached (rounds, quo_spread_column_end (frame->self, column - 1))
+                   ? quo_rounds_n_contacts (rounds, quo_spread_column_end (frame->self, column - 1))
                    : 0;
-  guint after
-    = quo_rounds_n_reached (rounds, MIN (quo_spread_column_end (frame->self, column), frame->time));
+  guint after = quo_rounds_n_contacts (rounds, MIN (quo_spread_column_end (frame->self, column),
+                                                    frame->time));
 
   if (before < frame->self->places->len || after <= before)
     return;
@@ -253,7 +253,7 @@ draw_chain (const Tree *tree)
     return;
   quo_scene_set_layer (frame->scene, QUO_LAYER_OVERLAY);
   for (guint place = rounds->place_of[node];
-       place < MIN (frame->n_reached, frame->self->places->len);
+       place < MIN (frame->n_contacts, frame->self->places->len);
        place = quo_rounds_contact (rounds, place)->parent)
     if (quo_rounds_contact (rounds, place)->parent != G_MAXUINT)
       draw_arrow (tree, place, (QuoPen){ .style = QUO_STYLE_SELECTION });
@@ -347,17 +347,37 @@ quo_spread_draw_tree (QuoSpreadFrame *frame, QuoBox card)
     {
       const QuoContact *contact = quo_rounds_contact (self->rounds, place);
 
-      if (place < frame->n_reached)
+      if (place < frame->n_contacts)
         draw_contact (&tree, place);
       else if (shows_future)
         draw_disc (&tree,
                    QUO_PEN (.style = QUO_STYLE_LINK, .paint = QUO_PAINT_FILL, .opacity = FADED),
                    position (&tree, place), 0);
-      if (place >= frame->n_reached && shows_future && contact->parent != G_MAXUINT)
+      if (place >= frame->n_contacts && shows_future && contact->parent != G_MAXUINT)
         draw_arrow (&tree, place, (QuoPen){ .style = QUO_STYLE_LINK, .opacity = FADED });
     }
   draw_chain (&tree);
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
+}
+
+/* Counts the nodes that are no holders, including those that are down. */
+static guint
+count_lacking (const QuoSpreadFrame *frame)
+{
+  return frame->self->n_nodes - frame->last.n_holders;
+}
+
+static gboolean
+is_holder (const QuoSpreadFrame *frame, guint node)
+{
+  return quo_rounds_has (frame->self->rounds, frame->self->replay, node);
+}
+
+/* Whether a node that was informed is no longer a holder. */
+static gboolean
+has_losses (const QuoSpreadFrame *frame)
+{
+  return frame->last.n_holders < frame->n_contacts;
 }
 
 /* Names as many of the nodes as fit into @area, and counts the rest. */
@@ -367,7 +387,7 @@ draw_names (QuoSpreadFrame *frame, QuoBox area)
   QuoSpread *self = frame->self;
   gboolean has_values = self->n_nodes <= QUO_SPREAD_VALUES_MAX && area.height >= 42;
   Tree tree = { frame, area, 0, has_values ? 42 : 27, 12, MAX (12, self->widest / 2 + 4), TRUE };
-  guint n = self->n_nodes - frame->n_reached, at = 0;
+  guint n = count_lacking (frame), at = 0;
 
   tree.slot = MAX (2 * tree.half + 4, has_values ? MIN (area.width / (double) MAX (n, 1), 80) : 0);
 
@@ -382,7 +402,7 @@ draw_names (QuoSpreadFrame *frame, QuoBox area)
         = quo_glyph_point (area.x + (at % across + 0.5) * tree.slot, area.y + 12 + line * tree.row);
       char buffer[32];
 
-      if (self->rounds->place_of[node] < frame->n_reached)
+      if (is_holder (frame, node))
         continue;
       if (at++ == n_named)
         {
@@ -423,12 +443,11 @@ count_missed (QuoSpreadFrame *frame, guint *ret_n_down)
   QuoReplay *replay = self->replay;
   guint n = 0;
 
-  quo_replay_seek_time (replay, frame->time);
   for (guint node = 0; node < self->n_nodes; node++)
     if (quo_replay_life (replay, node) == QUO_LIFE_DOWN)
       (*ret_n_down)++;
     else
-      n += self->rounds->place_of[node] >= frame->n_reached;
+      n += !is_holder (frame, node);
   return n;
 }
 
@@ -440,18 +459,19 @@ conclude (QuoSpreadFrame *frame)
   guint n_down = 0, n_missed = count_missed (frame, &n_down);
   double residue = 100.0 * n_missed / MAX (self->n_nodes - n_down, 1);
 
-  if (frame->n_reached == self->n_nodes)
-    return g_strdup_printf (_ ("The last node was informed in round %u."), self->rounds->last);
-  if (n_missed == 0 && frame->n_reached > 0 && frame->time >= quo_run_end (self->run))
+  if (count_lacking (frame) == 0)
+    return g_strdup_printf (_ ("The last node was informed in round %u."),
+                            quo_rounds_of_event (self->rounds, frame->last.event));
+  if (n_missed == 0 && frame->last.n_holders > 0 && frame->time >= quo_run_end (self->run))
     return g_strdup (_ ("The update reached every live node."));
-  if (frame->n_reached == 0 || frame->n_reached < self->rounds->contacts->len
+  if (frame->last.n_holders == 0 || frame->n_contacts < self->rounds->contacts->len
       || (frame->time < quo_run_end (self->run)
           && (frame->view->content.hides_future || quo_spread_n_spreading (self, frame->time) > 0))
       || is_cut_short (frame))
     return NULL;
   if (n_down > 0)
     return g_strdup_printf (_ ("Residue: %.1f %% of live nodes, %.1f %% of all"), residue,
-                            100.0 * (self->n_nodes - frame->n_reached) / self->n_nodes);
+                            100.0 * count_lacking (frame) / self->n_nodes);
   if (self->theory == NULL)
     return g_strdup_printf (_ ("Residue: %.1f %%"), residue);
   return g_strdup_printf (
@@ -464,8 +484,12 @@ conclude (QuoSpreadFrame *frame)
 }
 
 static char *
-word_unreached (guint n, gboolean is_final)
+word_unreached (const QuoSpreadFrame *frame, gboolean is_final)
 {
+  guint n = count_lacking (frame);
+
+  if (has_losses (frame))
+    return g_strdup_printf (_ ("Without the update: %u"), n);
   return g_strdup_printf (is_final ? _ ("Never reached: %u") : _ ("Not yet reached: %u"), n);
 }
 
@@ -473,13 +497,13 @@ word_unreached (guint n, gboolean is_final)
 static char *
 count_unreached (QuoSpreadFrame *frame, gboolean is_final)
 {
-  guint n = frame->self->n_nodes - frame->n_reached, n_down = 0;
+  guint n = count_lacking (frame), n_down = 0;
   guint n_live = count_missed (frame, &n_down), n_crashed = n - n_live;
 
   if (n == 0)
     return g_strdup (_ ("All nodes reached"));
-  if (n_crashed == 0)
-    return word_unreached (n, is_final);
+  if (n_crashed == 0 || has_losses (frame))
+    return word_unreached (frame, is_final);
   if (is_final)
     return g_strdup_printf (ngettext ("Never reached: %u live, %u crashed",
                                       "Never reached: %u live, %u crashed", n_crashed),
@@ -494,20 +518,20 @@ static char *
 name_unreached (QuoSpreadFrame *frame, gboolean is_final)
 {
   QuoSpread *self = frame->self;
-  guint n = self->n_nodes - frame->n_reached, n_named = 0;
+  guint n = count_lacking (frame), n_named = 0;
   char buffer[32];
 
   if (n == 0 || n > NAMES_MAX)
     return NULL;
 
-  g_autofree char *count = word_unreached (n, is_final);
+  g_autofree char *count = word_unreached (frame, is_final);
   GString *text = g_string_new (count);
 
   for (guint node = 0; node < self->n_nodes; node++)
     {
       const char *name = quo_trace_label (self->trace, node, buffer);
 
-      if (self->rounds->place_of[node] < frame->n_reached)
+      if (is_holder (frame, node))
         continue;
       g_string_append (text, n_named++ == 0 ? " (" : ", ");
       if (quo_replay_life (self->replay, node) == QUO_LIFE_DOWN)
@@ -544,7 +568,7 @@ quo_spread_draw_result (QuoSpreadFrame *frame, QuoBox card)
 void
 quo_spread_draw_unreached (QuoSpreadFrame *frame, QuoBox card)
 {
-  guint n = frame->self->n_nodes - frame->n_reached;
+  guint n = count_lacking (frame);
   g_autofree char *conclusion = conclude (frame);
   g_autofree char *title = count_unreached (frame, conclusion != NULL);
   QuoBox area = quo_glyph_box (card.x + QUO_CARD_PAD - 2, card.y + QUO_CARD_HEAD,

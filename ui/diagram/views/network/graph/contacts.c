@@ -45,7 +45,7 @@ find_common_round (const QuoHoldings *holdings, const QuoHolding *holding)
 {
   QuoTrace *trace = holdings->rounds->trace;
 
-  return quo_rounds_between (holdings->rounds,
+  return quo_epidemic_round (&holdings->rounds->epidemic,
                              quo_trace_time (trace, quo_holdings_nth (holdings, 0)->event),
                              quo_trace_time (trace, holding->event));
 }

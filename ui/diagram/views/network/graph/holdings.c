@@ -65,8 +65,9 @@ read_holding (const QuoHoldings *self, guint version, guint32 event)
   guint node = quo_trace_node (trace, event);
   QuoHolding holding = { event, QUO_NO_EVENT, node, node, version, .next = QUO_NO_HOLDING };
 
-  holding.round = quo_rounds_between (self->rounds, quo_trace_time (trace, update->event),
-                                      quo_trace_time (trace, event));
+  holding.round
+    = quo_epidemic_round (&self->rounds->epidemic, quo_trace_time (trace, update->event),
+                          quo_trace_time (trace, event));
   if (step >= quo_trace_length (trace) || quo_trace_kind (trace, step) != QUO_EVENT_DELIVER)
     return holding;
 
@@ -124,15 +125,18 @@ quo_holdings_extend (QuoHoldings *self)
   for (guint i = 0; i < updates->len; i++)
     {
       QuoUpdate *update = updates->pdata[i];
-      const guint32 *arrivals = (const guint32 *) (gpointer) update->arrivals->data;
+      const QuoHolderChange *changes = (const QuoHolderChange *) (gpointer) update->changes->data;
 
       self->has_one_key &= update->key == self->key;
       if (update->key != self->key)
         continue;
       g_ptr_array_add (self->versions, update);
-      for (guint k = update->arrivals->len; k > 0 && arrivals[k - 1] >= self->n_read; k--)
+      for (guint k = update->changes->len; k-- > 0 && changes[k].event >= self->n_read;)
         {
-          QuoHolding holding = read_holding (self, self->versions->len - 1, arrivals[k - 1]);
+          if (!changes[k].is_arrival)
+            continue;
+
+          QuoHolding holding = read_holding (self, self->versions->len - 1, changes[k].event);
 
           g_array_append_val (self->all, holding);
         }
