@@ -174,8 +174,8 @@ def a_fault_is_named_only_beside_what_it_can_explain():
 
 def a_recovered_transaction_says_who_told_the_decision():
     contains(dict(case('ask-peer'))['outcome'], 'P2 and P3 learned the decision from P1 after')
-    contains(dict(case('retry'))['outcome'], 'T1 aborted at P1 and P2,
-             which learned the decision from C')
+    contains(dict(case('retry'))['outcome'],
+             'T1 aborted at P1 and P2, which learned the decision from C')
     # The participants of three-phase commit decide themselves.
     assert 'learned' not in run(load('statuses/three-phase'))['answer']['text']
 

@@ -113,7 +113,7 @@ def check_counts(scenario):
     history, fact = operations(report), report['answer']['availability']
     n_successes = sum(is_success(end) for _, end in history)
     stated = re.findall(r'(\d+) of \d+ operations? succeeded',
-                        report['answer']['text'] + fact.get('text', ''))
+                        f'{report["answer"]["text"]}. {fact.get("text", "")}')
     for number in stated:
         same((int(number), fact['served']), (n_successes, n_successes))
     if history and all(end is not None for _, end in history) and fact.get('served', 1) == 0:

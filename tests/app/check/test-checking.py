@@ -144,8 +144,8 @@ def strictest_bound_wins_in_any_order():
             write_variant('two.json', stale,
                           expect=[{'model': model, key: each} for each in order])
             contains(cli('search', 'two.json', '--for', model, '--runs', '1', status=3).err,
-                     f'Checked for: {model}, {key} {strict}', f'this search: {model},
-                     {key} {loose}')
+                     f'Checked for: {model}, {key} {strict}',
+                     f'this search: {model}, {key} {loose}')
             for file in ['two.json', *exports('two.json')]:
                 report = check(file, '-m', model, status=3)
                 same(report['models'][0]['bounds'], {key: bound})
