@@ -479,17 +479,15 @@ add_absences (QuoWhatIf *self)
     = quo_what_if_add_up (self->n_tried, FALSE) == quo_what_if_add_up (self->n_possible, FALSE)
       && quo_what_if_add_up (self->n_undecided, FALSE) == 0;
 
-  if (has_harm_without_row (self))
+  if (is_exhaustive && !has_harm_without_row (self))
+    add_sentence (self->conclusions,
+                  _ ("No single crash or lost message would make this run go wrong or get stuck."));
+  if (has_harm_without_row (self) || self->disruption != NULL)
     add_sentence (self->conclusions,
                   _ ("None of the faults that were tried showed any other harm."));
   else if (is_exhaustive)
-    {
-      add_sentence (
-        self->conclusions,
-        _ ("No single crash or lost message would make this run go wrong or get stuck."));
-      add_sentence (self->conclusions,
-                    _ ("No isolation, restart, pause or delay that was tried showed any harm."));
-    }
+    add_sentence (self->conclusions,
+                  _ ("No isolation, restart, pause or delay that was tried showed any harm."));
   else if (self->rows->len > 0)
     add_sentence (self->conclusions,
                   _ ("No crash or network fault that was tried showed any harm."));
@@ -579,10 +577,10 @@ quo_what_if_word_result (QuoWhatIf *self, const QuoWhatIfBaseline *baseline, gui
   if (self->needed->len > 0)
     g_ptr_array_add (self->conclusions, describe_needed (self, trace, needed_for));
   add_needed_for_a_time (self, trace);
-  if (self->is_finished && !has_basic_row (self))
-    add_absences (self);
   if (self->disruption != NULL)
     add_disruption (self, baseline->run);
+  if (self->is_finished && !has_basic_row (self))
+    add_absences (self);
   if (n_undecided > 0)
     g_ptr_array_add (self->conclusions,
                      g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,

@@ -110,10 +110,12 @@ def only_quorums_that_need_not_overlap_go_wrong(begin: Beginning) -> None:
 
 def raft_has_no_marks_and_is_not_called_safe(begin: Beginning) -> None:
     text = prose('run', save(begin(starter('raft'))), '--what-if', '--verbose')
-    contains(text, 'No single crash or lost message would', 'No isolation, restart, pause or delay',
+    contains(text, 'No single crash or lost message would', 'showed any other harm',
              f' {run(begin(starter("raft")))["counts"]["send"]} lost messages',
              'Other faults were not tried')
     assert 'safe' not in text.partition('What if')[2] and '--what-if' not in text, text
+    # An isolation would depose the leader.
+    assert 'showed any harm' not in text, text
 
 
 def correct_paxos_has_no_marks(begin: Beginning) -> None:
