@@ -3,9 +3,9 @@
 /*
  * The scenario runs without an end, until it has been quiet for as long as the answer lets anybody
  * wait. Its duration then covers the time at which it settled, and whatever else a picture must show:
- * actions, operations, changes of stores and the messages that follow from them. Traffic that goes
- * on even then, such as heartbeats, never counts. If work is still open or an operation is pending,
- * it is stuck.
+ * actions, operations, changes of stores, reactions to the last fault, and the messages that follow
+ * from them. Traffic that goes on even then, such as heartbeats, never counts. If work is still open
+ * or an operation is pending, it is stuck.
  */
 
 #include "answer/experiment/settling.h"
@@ -13,6 +13,7 @@
 #include "answer/observe/open-work.h"
 #include "answer/observe/settled.h"
 #include "answer/observe/survey.h"
+#include "run/index.h"
 #include "run/run-private.h"
 #include "run/steps.h"
 #include "scenario/automatic-until.h"
@@ -135,6 +136,39 @@ review_events (Watch *self)
       }
 }
 
+/* Returns when a fault last began or was repaired, or QUO_NO_EVENT. */
+static guint32
+find_last_fault (QuoTraceIndex *index)
+{
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (index, &n);
+  guint32 last = n > 0 ? 0 : QUO_NO_EVENT;
+
+  for (guint i = 0; i < n; i++)
+    last = MAX (last, faults[i]->is_repaired ? faults[i]->end : faults[i]->begin);
+  return last;
+}
+
+/* A node's first change of role after the last fault is its reaction. Later ones may never cease. */
+static void
+review_reactions (Watch *self)
+{
+  QuoTraceIndex *index = quo_run_index (self->run);
+  guint32 fault = find_last_fault (index);
+
+  for (guint node = 0; fault != QUO_NO_EVENT && node < quo_trace_n_nodes (self->trace); node++)
+    {
+      guint n = 0, i = 1;
+      const QuoRoleSpan *spans
+        = quo_trace_index_spans (index, node, quo_trace_length (self->trace), &n);
+
+      while (i < n && (spans[i].event <= fault || spans[i].role == spans[i - 1].role))
+        i++;
+      if (i < n)
+        note_progress (self, quo_trace_time (self->trace, spans[i].event));
+    }
+}
+
 /* Returns the latest time that the scenario names for an action or an expectation. */
 static QuoTime
 find_last_named_time (QuoScenario *scenario)
@@ -160,6 +194,7 @@ review (Watch *self)
 
   quo_pending_events_init (&pending_events, self->run->sim);
   review_events (self);
+  review_reactions (self);
   note_progress (self, MAX (times.repaired, times.calm));
   self->is_unfinished = quo_sim_figure (self->run->sim, QUO_FIGURE_OPS_OPEN) > 0;
   quo_each (const QuoWork, work, all)

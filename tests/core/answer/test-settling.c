@@ -119,6 +119,25 @@ a_slow_spread_reaches_every_node (void)
   g_assert_nonnull (strstr (quo_run_answer (whole)->sentence, "all 5 nodes"));
 }
 
+/* The cluster works without B, so only B's own reaction is still to come. */
+static void
+an_isolated_follower_times_out (void)
+{
+  g_autoptr (QuoScenario) isolated
+    = sketch_with ("raft", "{'at': '300ms', 'do': 'isolate', 'node': 'B'}");
+  g_autoptr (QuoRun) run = run_settled (isolated);
+  g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
+
+  quo_replay_seek_time (replay, quo_run_end (run));
+
+  gint64 role
+    = quo_replay_scalar (replay, 1, (guint) quo_declaration_find_use (declaration, QUO_USE_ROLE));
+
+  g_assert_cmpstr (declaration->roles[role].id, ==, "candidate");
+  g_assert_cmpint (quo_run_end (run), <, QUO_SECOND);
+}
+
 static void
 a_late_message_arrives (void)
 {
@@ -298,6 +317,8 @@ main (int argc, char **argv)
   g_test_add_func ("/core/run/settling/starters-settle", starters_settle);
   g_test_add_func ("/core/run/settling/a-slow-spread-reaches-every-node",
                    a_slow_spread_reaches_every_node);
+  g_test_add_func ("/core/run/settling/an-isolated-follower-times-out",
+                   an_isolated_follower_times_out);
   g_test_add_func ("/core/run/settling/a-late-message-arrives", a_late_message_arrives);
   g_test_add_func ("/core/run/settling/a-stuck-run-ends-at-the-first-repetition",
                    a_stuck_run_ends_at_the_first_repetition);
