@@ -37,6 +37,7 @@ story_lib = static_library (
   'moments/steps.c',
   'moments/turns.c',
   'playback/elections.c',
+  'playback/merges.c',
   'playback/pace.c',
   'playback/play-pace.c',
   'playback/play-stops.c',

@@ -14,6 +14,7 @@
 #include "sim/results/step-bounds.h"
 #include "story/figure/story-private.h"
 #include "story/moments/claims.h"
+#include "story/moments/sentences.h"
 #include "trace/annotations.h"
 #include "trace/notes.h"
 #include "trace/scan.h"
@@ -50,6 +51,8 @@ typedef struct
   guint32 note;                 /* that says it, or QUO_NO_EVENT */
   const QuoValueChange *change; /* that says it, or NULL */
   gboolean is_decision;
+  guint32 forwarded; /* the call of the write that the step passes on, if @is_forwarding */
+  gboolean is_forwarding;
 } StepMerit;
 
 typedef struct
@@ -82,6 +85,15 @@ wins_next (const ConsequenceSearch *self, const QuoEvent *note)
   return win != QUO_NO_EVENT && quo_narrator_find_step (self->narrator, win) != NULL;
 }
 
+/* Whether the role of @node has @meaning just before @event. */
+static gboolean
+has_role (const ConsequenceSearch *self, guint node, guint32 event, QuoMeaning meaning)
+{
+  guint32 roles = quo_declaration_roles_meaning (self->declaration, meaning);
+
+  return (roles >> quo_trace_index_span_at (self->narrator->index, node, event).role & 1) != 0;
+}
+
 static void
 judge_note (const ConsequenceSearch *self, guint32 event, StepMerit *best)
 {
@@ -99,6 +111,10 @@ judge_note (const ConsequenceSearch *self, guint32 event, StepMerit *best)
                               .is_decision = TRUE });
   else if (meaning == MEANS (CANDIDATE) && wins_next (self, &note))
     offer (best, (StepMerit){ QUO_RANK_DECISION, NULL, event });
+  else if (meaning == MEANS (CANDIDATE)
+           && has_role (self, note.node, quo_event_origin (self->trace, event),
+                        QUO_MEANS_CANDIDATE))
+    offer (best, (StepMerit){ QUO_RANK_PROGRESS, self->has_load ? spec : NULL, event });
   else if (spec->tone >= QUO_TONE_WARN && !is_role)
     offer (best, (StepMerit){ QUO_RANK_EXCEPTION, spec, event });
   else if ((meaning & (PLAIN_NOTES | MEANS (IN_DOUBT))) == 0)
@@ -177,6 +193,47 @@ judge_send (const ConsequenceSearch *self, guint32 event, StepMerit *best)
       offer (best, (StepMerit){ QUO_RANK_PROGRESS, phase, QUO_NO_EVENT });
 }
 
+/* Adds the nodes to which the events from @step to @last send a message. */
+static void
+list_receivers (const ConsequenceSearch *self, guint32 step, guint32 last, QuoLabelList *receivers)
+{
+  g_auto (QuoMap) listed = { 0 };
+  char name[32];
+
+  quo_each_event (send, self->trace, QUO_EVENT_SEND, step, last + 1)
+    if (send.to < quo_trace_n_nodes (self->trace) && send.to != send.node
+        && quo_map_set (&listed, send.to, TRUE))
+      quo_label_list_add_text (receivers, quo_trace_label (self->trace, send.to, name));
+}
+
+/* A vote to commit, and a client's write that its node passes on, are what messages then show. */
+static void
+judge_routine (const ConsequenceSearch *self, guint32 step, guint32 last, StepMerit *best)
+{
+  static const char voting;
+  QuoTraceIndex *index = self->narrator->index;
+  guint node = quo_trace_node (self->trace, step);
+  g_auto (QuoLabelList) receivers = { 0 };
+  QuoFlight request;
+  QuoTraceCall call;
+
+  if (has_role (self, node, last + 1, QUO_MEANS_IN_DOUBT)
+      && !has_role (self, node, step, QUO_MEANS_IN_DOUBT))
+    offer (best, (StepMerit){ RANK_ROUTINE, &voting, QUO_NO_EVENT });
+
+  gboolean is_write = quo_trace_flight (index, quo_event_origin (self->trace, step), &request)
+                      && request.from >= quo_trace_n_nodes (self->trace)
+                      && quo_trace_call (index, request.operation, &call)
+                      && call.kind != QUO_OP_READ;
+
+  if (!is_write)
+    return;
+  list_receivers (self, step, last, &receivers);
+  if (receivers.n > 0)
+    offer (best, (StepMerit){ RANK_ROUTINE, NULL, QUO_NO_EVENT, .forwarded = call.call,
+                              .is_forwarding = TRUE });
+}
+
 /* The rank is G_MAXUINT if the step has no merit. */
 static StepMerit
 judge_step (ConsequenceSearch *self, guint32 step)
@@ -199,12 +256,35 @@ judge_step (ConsequenceSearch *self, guint32 step)
   quo_each (const QuoValueChange, change, self->changes)
     if (change->event == step)
       judge_change (self, change, &best);
+  if (!self->has_load)
+    judge_routine (self, step, last, &best);
   if (!self->has_load && merges_clocks (self, step))
     offer (&best, (StepMerit){ QUO_RANK_PROGRESS, NULL, QUO_NO_EVENT });
   /* A node that only carries out another's decision comes after the exceptions. */
   if (best.is_decision && has_brief && brief.spec->kind == QUO_BRIEF_DETAIL)
     best.rank = QUO_RANK_PROGRESS;
   return best;
+}
+
+static QuoMomentDraft *
+draft_forwarding (ConsequenceSearch *self, guint32 step, guint32 call)
+{
+  g_auto (QuoLabelList) receivers = { 0 };
+  guint node = quo_trace_node (self->trace, step);
+  QuoGist gist = quo_gist_of_template (self->trace, node, "{node} passes a write on to others");
+  char name[32];
+
+  list_receivers (self, step, quo_sim_step_last (quo_run_sim (self->narrator->run), step),
+                  &receivers);
+  quo_gist_add_event (&gist, self->trace, call);
+
+  g_autofree char *request = quo_figure_event_label (self->trace, call);
+  g_autofree char *names = quo_list_names (&receivers);
+  /* Translators: a node, an operation such as “write x = 1”, and a list of other nodes. */
+  char *text = g_strdup_printf (_ ("%s passes “%s” on to %s."),
+                                quo_trace_label (self->trace, node, name), request, names);
+
+  return quo_narrator_add (self->narrator, step, QUO_MOMENT_CONSEQUENCE, text, gist);
 }
 
 /* Returns NULL if there are no words for the step. A decision is worded as a turn is. */
@@ -215,6 +295,8 @@ draft_step (ConsequenceSearch *self, guint32 step, const StepMerit *merit)
 
   if (merit->is_decision)
     return quo_narrator_add_claim (narrator, &(QuoClaim){ QUO_CLAIM_NOTE, merit->note }, TRUE);
+  if (merit->is_forwarding)
+    return draft_forwarding (self, step, merit->forwarded);
 
   gboolean is_arrival = merit->change != NULL && merit->change->losers.n == 0;
   QuoMomentDraft *draft = is_arrival ? NULL : quo_narrator_add_step (narrator, step);

@@ -19,6 +19,7 @@ from command import DATA, cli, contains, run_claims
 
 DIAGRAMS = 'sequence', 'states', 'space-time', 'network'
 COMMIT = 'start/two-phase-commit'
+GLANCE = 0.4  # s: the least pause at a sentence if a message is in flight
 PLAYHEAD = re.compile(r'class="(time-line|background) |<clipPath')
 
 
@@ -91,14 +92,15 @@ def commit_is_told_and_ends_with_its_finding():
                    for until in ('120ms', '10m'))
     transcript.check_list(
         'two-phase-commit', 'sentences', short.sentences,
-        '20 ms, alice, write x = 1', '25 ms, C, vote, T1, 2', '65 ms, C commits, T1, 2 of 2',
-        '70 ms, alice, write x = 1, 50 ms', '85 ms, P1 commits, T1, from C, P2',
-        'T1, commit, C, P1, P2')
+        '20 ms, alice, write x = 1', '25 ms, C, vote, T1, 2', '45 ms, P1, YES, P2',
+        '65 ms, C commits, T1, 2 of 2', '70 ms, alice, write x = 1, 50 ms',
+        '85 ms, P1 commits, T1, from C, P2', 'T1, commit, C, P1, P2')
     tap.same((long.sentences, long.seconds), (short.sentences, short.seconds))
     times, _ = short.clocks()
-    said = [short.sentences[2] in reel.texts(frame) for frame in short.frames]
+    said = [short.sentences[3] in reel.texts(frame) for frame in short.frames]
     tap.same(times[said.index(True)], 65_000_000)
-    assert times.count(65_000_000) >= 2 * short.rate
+    # The decision stands still briefly, and is read while its messages travel.
+    assert times.count(65_000_000) >= GLANCE * short.rate and sum(said) >= 2 * short.rate
     assert sum(time > 105_000_000 for time in times) <= 3.1 * short.rate
 
 
@@ -113,7 +115,7 @@ def duration_scales_the_pace():
                   (['--duration=20s', '--rate=5'], ['--duration=5s', '--rate=20']))
     tap.same((len(slow), len(fast)), (101, 101))
     assert all(abs(one - other) <= 1_000_000 for one, other in zip(slow, fast))
-    assert slow.count(65_000_000) > 100 * 2 / Film(COMMIT).seconds
+    assert slow.count(65_000_000) > 100 * GLANCE / Film(COMMIT).seconds
 
 
 def frames_keep_their_count_and_size_and_have_the_title():
@@ -123,7 +125,7 @@ def frames_keep_their_count_and_size_and_have_the_title():
     texts = [Path(path).read_text(encoding='utf-8') for path in paths]
     for text in texts:
         contains(text, 'width="960" height="600"', '>Mine &lt;1&gt;</text>', '>Below</text>')
-    assert sum('>0.065 s<' in text for text in texts) > 300 * 2 / Film(COMMIT).seconds
+    assert sum('>0.065 s<' in text for text in texts) > 300 * GLANCE / Film(COMMIT).seconds
     assert 'Two-phase commit' not in reel.texts(Film(COMMIT, '--hide=title').frames[0])
 
 

@@ -64,7 +64,7 @@ def states_name_the_transaction_of_their_step():
     slides = read_slides(export(MOMENTS / 'two-writes.quorate.json', '--view=states'))
     named = [number for slide in slides for number in re.findall(r'in transaction (\S+)', slide)]
     tap.same(set(named), {'2'})
-    contains(slides[6], 'in transaction 2')
+    contains(slides[7], 'in transaction 2')
 
 
 def expected_captions(case, options):

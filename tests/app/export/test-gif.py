@@ -74,7 +74,7 @@ def pause_is_one_frame_and_the_loop_is_endless():
     assert data == Path('RUN.GIF').read_bytes() and data.startswith(b'GIF89a')
     assert b'NETSCAPE2.0\x03\x01\x00\x00' in data
     times = sorted(delays('RUN.GIF'))
-    assert times[0] == 5 and 200 <= times[-2] <= times[-1] <= 300, times
+    assert times[0] == 5 and 40 <= times[-2] and 200 <= times[-1] <= 300, times
 
 
 def delays_add_up_to_the_duration():

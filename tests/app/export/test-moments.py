@@ -107,7 +107,7 @@ def reopened_chain_names_its_faults():
 
 def routine_fills_a_short_list():
     routine = [each['text'] for each in report('start/raft')['moments'] if each['priority'] == 4]
-    transcript.check_list('raft', 'routine', routine, 'B, x = 7, C')
+    transcript.check_list('raft', 'routine', routine, 'A, write x = 7, B, C', 'B, x = 7, C')
     assert_in_order([slides('start/raft')], 'A starts an election',
                     transcript.sentences(*routine)[0])
 

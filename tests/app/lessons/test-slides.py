@@ -153,8 +153,8 @@ def slides_solve_challenges():
     slides = pages('course/leave-one-behind')
     task, = find(slides, 'With one fault')
     tap.same(find(slides, 'Solution:'), list(range(task + 1, len(slides))))
-    # The call, the request for votes and the votes come first.
-    tap.same(find(slides, 'C is isolated.'), [task + 4])
+    # The call, the request for votes, C's preparation and the votes come first.
+    tap.same(find(slides, 'C is isolated.'), [task + 5])
     tap.same(find(slides, 'has been in doubt'), [len(slides) - 2])
 
 

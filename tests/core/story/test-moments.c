@@ -357,6 +357,35 @@ cancelled_work_leaves_no_moments (void)
   g_assert_nonnull (quo_run_known_narrative (run));
 }
 
+/* Asserts that moments of the starter @name, with @action added unless it is NULL, have the
+ * space-separated @words in that order. */
+static void
+assert_order (const char *name, const char *action, const char *words)
+{
+  g_autofree char *path = quo_starter_path (name);
+  g_autoptr (QuoScenario) starter = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoScenario) longer = quo_scenario_with_value (starter, "/until", "1s", NULL);
+  g_autoptr (QuoScenario) edited
+    = action != NULL ? quo_scenario_with_item (longer, "/script", G_MAXUINT, action, NULL) : NULL;
+  g_autoptr (QuoRun) run = scenario_run (edited != NULL ? edited : starter);
+  g_auto (GStrv) wanted = g_strsplit (words, " ", 0);
+  guint n_found = 0;
+
+  quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
+    if (wanted[n_found] != NULL && strstr (moment->text, wanted[n_found]) != NULL)
+      n_found++;
+  g_assert_null (wanted[n_found]);
+}
+
+static void
+what_messages_show_has_a_moment (void)
+{
+  assert_order ("raft", NULL, "leader passes writes");
+  assert_order ("two-phase-commit", NULL, "asks YES commits");
+  assert_order ("raft", "{\"at\": \"300ms\", \"do\": \"isolate\", \"node\": \"B\"}",
+                "isolated election election");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -366,6 +395,8 @@ main (int argc, char **argv)
   g_test_add_func ("/core/run/moments/split-vote-tells-the-run", split_vote_tells_the_run);
   g_test_add_func ("/core/run/moments/count-of-nodes-holds-while-it-is-shown",
                    count_of_nodes_holds_while_it_is_shown);
+  g_test_add_func ("/core/run/moments/what-messages-show-has-a-moment",
+                   what_messages_show_has_a_moment);
   g_test_add_func ("/core/run/moments/cancelled-work-leaves-no-moments",
                    cancelled_work_leaves_no_moments);
   return g_test_run ();

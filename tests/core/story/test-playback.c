@@ -14,9 +14,10 @@
 #define FPS          20.0
 #define CAPTIONS_MAX 100
 
-/* Seconds, less a frame or two: for which the picture stands still at a moment, and for which its
- * sentence can be read. */
+/* Seconds, less a frame or two: for which the picture stands still at a moment, also if a message is
+ * in flight then, and for which its sentence can be read. */
 #define STILL_MIN   0.9
+#define GLANCE_MIN  0.3
 #define READING_MIN 1.9
 
 static QuoPlayback *
@@ -64,14 +65,28 @@ count_seconds (GArray *frames, QuoTime from, QuoTime to)
   return n / FPS;
 }
 
+static gboolean
+has_message_in_flight (QuoTrace *trace, QuoTime time)
+{
+  quo_each_event (send, trace, QUO_EVENT_SEND, 0, quo_trace_find (trace, time))
+    {
+      guint32 end = quo_trace_peer (trace, send.index);
+
+      if (end != QUO_NO_EVENT && quo_trace_time (trace, end) >= time)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* The last picture stays anyway. The captions of one instant are nanoseconds apart. */
 static void
 assert_pause (QuoRun *run, GArray *frames, guint32 event)
 {
   QuoTime time = quo_trace_time (quo_run_trace (run), event);
+  double least = has_message_in_flight (quo_run_trace (run), time) ? GLANCE_MIN : STILL_MIN;
 
   if (time < quo_run_end (run))
-    g_assert_cmpfloat (count_seconds (frames, time, time + CAPTIONS_MAX), >=, STILL_MIN);
+    g_assert_cmpfloat (count_seconds (frames, time, time + CAPTIONS_MAX), >=, least);
 }
 
 /* Counts the frames from the time of @moment on that show its text. */
