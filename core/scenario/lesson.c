@@ -58,6 +58,21 @@ quo_scenario_lesson_defaults (QuoScenario *self)
   return &g_array_index (self->steps, QuoLessonStep, 0);
 }
 
+/* Returns whether a step names parts of cards, or participants that are absent. Only cards can show
+ * those, so such a lesson has neither a ring nor the discs of an epidemic. */
+gboolean
+quo_scenario_stages_cards (QuoScenario *self)
+{
+  for (guint i = 0; i < self->steps->len; i++)
+    {
+      const QuoLessonStep *step = &g_array_index (self->steps, QuoLessonStep, i);
+
+      if (step->has_parts || (step->absent != NULL && step->absent[0] != NULL))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Returns the item of “story”. */
 const QuoJson *
 quo_scenario_step_json (QuoScenario *self, guint step)

@@ -56,4 +56,6 @@ typedef struct
 
 gboolean quo_scenario_lesson_link (QuoScenario *self, guint nth, QuoLessonLink *ret_link);
 
+gboolean quo_scenario_stages_cards (QuoScenario *self);
+
 G_END_DECLS

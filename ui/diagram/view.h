@@ -19,9 +19,10 @@ typedef struct _QuoStaging QuoStaging;
 typedef struct
 {
   double width, height;
-  double x, y;              /* the content point at the top left */
-  double full_width;        /* before the view was cropped; 0: it was not */
-  double zoom;              /* 1: natural size */
+  double x, y;       /* the content point at the top left */
+  double full_width; /* before the view was cropped; 0: it was not */
+  double zoom;       /* 1: natural size */
+  double stretch;    /* that lanes keep, from their QuoLaneMap; 0: a short run fills the view */
   gboolean has_part_before; /* another band or page shows what precedes this one */
   gboolean has_part_after;
   gboolean is_beside_graph; /* another pane shows the network view */
@@ -69,6 +70,7 @@ typedef struct
   QuoTime time;            /* shown */
   gboolean is_moving;      /* the time is advancing */
   gboolean shows_future;   /* lanes do not fade what follows @time */
+  gboolean omits_future;   /* it is absent, and not pale; unlike hides_future, this moves no mark */
   guint64 selected;        /* a thing, or 0 */
   guint64 selected_second; /* to compare with, or 0 */
   guint64 hovered;

@@ -10,6 +10,7 @@
 #include "export/timetable.h"
 #include "scene/reel.h"
 #include "scene/svg-names.h"
+#include "story/playback/merges.h"
 
 #include <math.h>
 
@@ -107,12 +108,14 @@ find_clock_resolution (Film *self)
 {
   g_autoptr (GArray) steps = g_array_new (FALSE, FALSE, sizeof (QuoTime));
   QuoTime before = self->stretch.from;
+  QuoTrace *trace = quo_run_trace (quo_diagram_run (self->diagram));
+  QuoPlayedMerges merges = trace != NULL ? quo_trace_find_played_merges (trace) : (QuoPlayedMerges) { 0 };
 
   for (guint i = 1; i <= CLOCK_SAMPLES; i++)
     {
       QuoTime time = quo_timetable_at (self->timetable, (double) i / CLOCK_SAMPLES).time;
 
-      if (time > before + 1)
+      if (time > before + 1 && quo_played_merges_share (&merges, time) < 0)
         g_array_append_val (steps, ((QuoTime) { time - before }));
       before = time;
     }

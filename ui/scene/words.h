@@ -22,6 +22,7 @@ typedef enum
   QUO_LANDMARK_MESSAGE,       /* an arrow with its tip */
   QUO_LANDMARK_DUPLICATE,     /* the arrow of a further copy of a message */
   QUO_LANDMARK_MESSAGE_LABEL, /* the name, contents or fate of a message */
+  QUO_LANDMARK_TOKEN,         /* the name or the vector that a message in flight carries */
   QUO_LANDMARK_LABEL,         /* of anything else */
   QUO_LANDMARK_CHIP,          /* one value; each sibling has its own */
   QUO_LANDMARK_LANE,          /* a stretch of a lane that is too thin for a text */

@@ -55,6 +55,7 @@ foreach name : [
   'marks',
   'message-words',
   'mid-run',
+  'motion',
   'models',
   'monitor',
   'network',

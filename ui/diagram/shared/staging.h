@@ -21,6 +21,9 @@ G_BEGIN_DECLS
 /* A set of parts that is empty on purpose: cards show only their names. */
 #define QUO_STAGING_NO_PARTS (1u << 31)
 
+/* In QuoViewContent.hidden: the picture has the cards of a lesson, although it has no staging. */
+#define QUO_HIDDEN_DISCS (1U << 27)
+
 typedef struct _QuoStaging QuoStaging;
 
 struct _QuoStaging
@@ -43,8 +46,9 @@ struct _QuoStaging
     *talks; /* by participant, a bit for each that a step joins it to; or NULL: unknown */
   const GArray *judged; /* guint32: the sends that the step's rule card is about; or NULL */
 
-  gboolean is_question; /* the step asks for a prediction: nothing may hint at the answer */
-  gboolean has_strip;   /* the operations are drawn under the view */
+  gboolean is_question;  /* the step asks for a prediction: nothing may hint at the answer */
+  gboolean allows_discs; /* see quo_scenario_stages_cards() */
+  gboolean has_strip;    /* the operations are drawn under the view */
 };
 
 /* @self may be NULL. */

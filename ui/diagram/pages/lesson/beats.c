@@ -109,6 +109,7 @@ quo_lesson_beats_add (QuoLessonBeats *self,
       .parts = contents->has_parts && contents->parts == 0 ? QUO_STAGING_NO_PARTS : contents->parts,
       .keys = contents->keys,
       .is_absent = state->is_absent,
+      .allows_discs = self->lesson == NULL || !quo_scenario_stages_cards (self->lesson),
       .has_strip = told->has_strip && quo_trace_n_clients (self->trace) > 0,
     },
   };

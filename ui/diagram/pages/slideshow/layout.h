@@ -39,8 +39,9 @@ typedef struct
   QuoTime time;
   guint told; /* the step of the request that it is, or that it leads to */
   gboolean shows_findings;
-  gboolean recedes;  /* what earlier slides have added is grey */
-  guint32 n_earlier; /* the events of those slides */
+  gboolean recedes;    /* what earlier slides have added is grey */
+  guint32 n_earlier;   /* the events of those slides */
+  gboolean has_tokens; /* it is a frame of an animation, whose messages carry their names */
 } QuoShowCue;
 
 /* Sizes are in px of the page. */

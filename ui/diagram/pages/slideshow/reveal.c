@@ -402,6 +402,8 @@ draw_lanes (const QuoShowPart *self, const QuoShowCue *cue)
                                                      is_sideways ? self->room.x : self->room.y,
                                                      treat, &moment });
 
+  if (cue->has_tokens && self->row != NULL)
+    quo_figure_draw_tokens (self->row, scene, moment.n_past, moment.edge);
   add_omissions (self, scene);
   return scene;
 }

@@ -38,6 +38,7 @@ struct _QuoLaneMap
   QuoBox axis;        /* in view px; empty if the diagram's strip() locates it */
   GBytes *layout;     /* whatever else the diagram keeps during a drag, or NULL */
   GArray *rows;       /* of QuoMappedRow, in order, if each thing has its own row; otherwise NULL */
+  double stretch;     /* how far a short run is spread, in the diagram's own unit; or 0 */
   QuoTime dragged_to; /* the rows after this time may move during a drag */
 };
 

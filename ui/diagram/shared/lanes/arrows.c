@@ -64,14 +64,40 @@ quo_track_arrow_point (const QuoTrack *self, const QuoArrow *arrow, double share
   return (QuoPoint){ at.x + aside.x, at.y + aside.y };
 }
 
-/* Ends @arrow at the time shown. */
-static void
-cut (const QuoTrack *self, QuoArrow *arrow)
+static double
+find_share (const QuoTrack *self, const QuoArrow *arrow)
 {
   double from = quo_track_along (self, arrow->mark.from);
   double share = (self->now - from) / fmax (quo_track_along (self, arrow->goal) - from, 1e-3);
 
-  share = CLAMP (share, 0, 1);
+  return CLAMP (share, 0, 1);
+}
+
+/* Returns where @arrow crosses the playhead. */
+QuoPoint
+quo_track_head (const QuoTrack *self, const QuoArrow *arrow)
+{
+  return quo_track_arrow_point (self, arrow, find_share (self, arrow));
+}
+
+/* Whether @arrow grows with the playhead, and will have a label once it has arrived. A still picture
+ * has that label already. */
+gboolean
+quo_track_has_token (const QuoTrack *self, const QuoArrow *arrow)
+{
+  const QuoFlight *flight = &arrow->flight;
+  gboolean is_flying
+    = flight->send < self->n_past && flight->end >= self->n_past && flight->end < self->n_known;
+
+  return is_flying && self->omits_future && self->has_labels && !arrow->is_faint;
+}
+
+/* Ends @arrow at the time shown. */
+static void
+cut (const QuoTrack *self, QuoArrow *arrow)
+{
+  double share = find_share (self, arrow);
+
   arrow->goal = arrow->mark.loop != 0 ? between (arrow->mark.from, arrow->goal, share)
                                       : quo_track_arrow_point (self, arrow, share);
   arrow->mark.to = arrow->goal;
@@ -204,12 +230,16 @@ quo_track_draw_still_arrow (QuoTrack *self, const QuoArrow *arrow)
     = quo_message_texts_title (self->message_texts, self->trace, flight->send,
                                flight->end < self->n_known ? flight->end : QUO_NO_EVENT);
   g_autofree char *copy = flight->is_copy ? g_strdup_printf (_ ("%s, duplicate"), sent) : NULL;
+  gboolean is_copy_in_flight
+    = flight->end >= self->n_past && quo_trace_peer (self->trace, flight->send) < self->n_past;
 
+  if (is_copy_in_flight && self->omits_future)
+    return;
   if ((mark.tip == QUO_TIP_REFUSAL || mark.tip == QUO_TIP_COPY)
       && quo_track_along (self, mark.to) > self->stop + 12)
     mark.tip = QUO_TIP_HEAD;
   mark.ink.title = copy != NULL ? copy : sent;
-  if (flight->end >= self->n_past && quo_trace_peer (self->trace, flight->send) < self->n_past)
+  if (is_copy_in_flight)
     mark.ink.opacity = QUO_MARK_FUTURE;
   self->keys
     |= quo_mark_message (&self->notation, &mark) | (arrow->is_faint ? QUO_LEGEND_CONTEXT : 0);

@@ -7,6 +7,7 @@
 #include "diagram/shared/labels.h"
 #include "diagram/shared/lanes/chips.h"
 #include "diagram/shared/lanes/message-texts.h"
+#include "diagram/shared/lanes/motion.h"
 
 G_BEGIN_DECLS
 
@@ -92,8 +93,10 @@ struct _QuoTrack
   QuoTraceIndex *index;
   const QuoPalette *palette;
   QuoFont font, strong_font;
-  double start, stop; /* of the area */
-  guint32 n_past;     /* the events that have happened */
+  double start, stop;    /* of the area */
+  guint32 n_past;        /* the events that have happened */
+  gboolean omits_future; /* see QuoViewInteraction; never together with @has_future */
+  QuoMessageTokens tokens;
   guint first_item;
   guint keys; /* of QuoLegendKey: what has been drawn */
   GArray *placed;
@@ -116,9 +119,18 @@ quo_track_along (const QuoTrack *self, QuoPoint point)
   return self->notation.is_sideways ? point.x : point.y;
 }
 
+/* Whether nothing of @time may be drawn. */
+static inline gboolean
+quo_track_withholds (const QuoTrack *self, QuoTime time)
+{
+  return (self->omits_future || self->view->content.hides_future)
+         && time > self->view->interaction.time;
+}
+
 /* track.c */
 void quo_track_begin (QuoTrack *self);
 void quo_track_end (QuoTrack *self);
+void quo_track_draw_future (const QuoTrack *self, double to);
 void quo_track_clear (QuoTrack *self);
 gboolean quo_track_sees (const QuoTrack *self, guint participant);
 gboolean quo_track_is_subject (const QuoTrack *self, guint32 event);
@@ -139,7 +151,6 @@ void quo_track_draw_playhead (const QuoTrack *self, QuoBox area, double at);
 double quo_track_reach (const QuoTrack *self, guint participant, guint32 event, double at);
 void quo_track_draw_band (QuoTrack *self, QuoBandMark band, double from, double to);
 void quo_track_draw_lanes (QuoTrack *self);
-void quo_track_draw_future (const QuoTrack *self, double to);
 void quo_track_draw_call (QuoTrack *self, guint32 invoke);
 void quo_track_draw_calls (QuoTrack *self);
 void quo_track_draw_faults (QuoTrack *self);
@@ -154,6 +165,8 @@ void quo_track_draw_walls (QuoTrack *self);
 QuoMessageMark quo_track_message (const QuoTrack *self, const QuoFlight *flight);
 gboolean quo_track_arrow (const QuoTrack *self, guint32 event, QuoArrow *ret_arrow);
 QuoPoint quo_track_arrow_point (const QuoTrack *self, const QuoArrow *arrow, double share);
+QuoPoint quo_track_head (const QuoTrack *self, const QuoArrow *arrow);
+gboolean quo_track_has_token (const QuoTrack *self, const QuoArrow *arrow);
 void quo_track_each_arrow (QuoTrack *self, void (*func) (gpointer data, QuoArrow *arrow));
 double quo_track_measure_loss (const QuoTrack *self, const QuoFlight *flight, int n_lanes);
 void quo_track_draw_still_arrow (QuoTrack *self, const QuoArrow *arrow);

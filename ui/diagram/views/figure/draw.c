@@ -173,7 +173,7 @@ draw_tags (const QuoFigureRow *self, const QuoNotation *notation, gboolean are_c
       gboolean has_text = tag->word != NULL || tag->n_values > 0;
 
       if (is_crossed (self, box) != are_crossed
-          || (has_text && !quo_figure_is_past (self, tag->moment)))
+          || ((has_text || self->omits_future) && !quo_figure_is_past (self, tag->moment)))
         continue;
       if (are_crossed && tag->word != NULL)
         quo_figure_draw_plate (self, notation->scene, box);
@@ -306,6 +306,12 @@ is_label_due (const QuoFigureRow *self, const QuoFigureLabel *label)
 {
   gboolean tells_end = label->note != NULL || label->anchor == QUO_ANCHOR_LANE;
 
+  if (label->anchor == QUO_ANCHOR_STALE && quo_figure_withholds_end (self, label->last))
+    return FALSE;
+  /* Until it arrives, a message has a token instead. */
+  if (label->anchor == QUO_ANCHOR_ARROWS)
+    return quo_figure_is_past (self, MIN (QUO_FIGURE_ARROW (self, label->arrow)->end,
+                                          QUO_FIGURE_LAST (self) - 1));
   return quo_figure_is_past (self, tells_end ? MIN (label->last, QUO_FIGURE_LAST (self) - 1)
                                              : label->moment);
 }
@@ -491,6 +497,12 @@ draw_present (const QuoFigureRow *self, const QuoNotation *notation)
     }
 }
 
+static gboolean
+is_omitted (const QuoFigureRow *self, guint moment)
+{
+  return self->omits_future && !quo_figure_is_past (self, moment);
+}
+
 static void
 draw_row (const QuoFigureRow *self, QuoScene *scene)
 {
@@ -502,13 +514,15 @@ draw_row (const QuoFigureRow *self, QuoScene *scene)
   quo_figure_draw_names (self, scene);
   for (guint is_wide = 0; is_wide < 2; is_wide++)
     quo_each (const QuoFigureBand, band, self->bands)
-      if ((band->mark.kind >= QUO_LANE_ROLE) == is_wide && band->cost == 0)
+      if ((band->mark.kind >= QUO_LANE_ROLE) == is_wide && band->cost == 0
+          && !is_omitted (self, band->start))
         draw_band (self, &notation, band);
   draw_tags (self, &notation, FALSE);
   for (guint i = 0; i < self->arrows->len; i++)
-    draw_arrow (self, &notation, QUO_FIGURE_ARROW (self, i));
+    if (!is_omitted (self, QUO_FIGURE_ARROW (self, i)->end))
+      draw_arrow (self, &notation, QUO_FIGURE_ARROW (self, i));
   quo_each (const QuoFigureBand, band, self->bands)
-    if (band->cost > 0)
+    if (band->cost > 0 && !is_omitted (self, band->start))
       draw_crossed_band (self, &notation, band);
   draw_tags (self, &notation, TRUE);
   if (self->n_past > 0)
@@ -518,7 +532,7 @@ draw_row (const QuoFigureRow *self, QuoScene *scene)
     }
   draw_labels (self, &notation);
   quo_each (const QuoFigureBracket, bracket, self->brackets)
-    if (quo_figure_is_past (self, bracket->start))
+    if (quo_figure_is_past (self, bracket->start) && !quo_figure_withholds_end (self, bracket->end))
       draw_bracket (self, &notation, bracket);
   if (self->figure->is_editable)
     draw_fault_ends (self, scene);

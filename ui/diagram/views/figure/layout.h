@@ -245,6 +245,7 @@ typedef struct
   QuoPoint size;
   guint64 n_tests; /* comparisons of two shapes so far; it limits searches, whatever the machine */
   guint n_past;    /* the moments up to the playhead; 0 if nothing is drawn as future */
+  gboolean omits_future; /* the later moments are absent, and not pale */
   guint32 n_revealed;    /* the events that a slide shows; 0 if all are shown */
   QuoScene *frozen_axis; /* borrowed; NULL unless the row is pinned for a drag */
 } QuoFigureRow;
@@ -281,6 +282,13 @@ static inline gboolean
 quo_figure_is_past (const QuoFigureRow *self, guint moment)
 {
   return self->n_past == 0 || moment < self->n_past;
+}
+
+/* Whether playback hides a mark that tells how a period ends at @moment. */
+static inline gboolean
+quo_figure_withholds_end (const QuoFigureRow *self, guint moment)
+{
+  return self->omits_future && !quo_figure_is_past (self, MIN (moment, QUO_FIGURE_LAST (self) - 1));
 }
 
 /* figure.c */

@@ -63,6 +63,8 @@ draw_tick (const QuoFigureRow *self,
   double x = MIN (QUO_FIGURE_X (self, moment), self->size.x - QUO_FIGURE_INSET);
   double y = self->size.y - AXIS_HEIGHT + 7;
 
+  if (self->omits_future && !quo_figure_is_past (self, moment))
+    return;
   tick.box = quo_glyph_box (CLAMP (x - width / 2, 0, self->size.x - width), 0, width, 1);
   for (guint i = 0; i < ticks->len; i++)
     {

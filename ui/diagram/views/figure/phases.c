@@ -150,14 +150,16 @@ draw_panels (const QuoFigureRow *self, QuoScene *scene, const QuoBox *plate)
   quo_each (const QuoFigurePhase, phase, self->phases)
     draw_panel (self, scene, plate, QUO_FIGURE_X (self, phase->start),
                 QUO_FIGURE_X (self, phase->end) - (phase->end < QUO_FIGURE_LAST (self) ? SEAM : 0),
-                QUO_STORY_BEAT (self->figure->story, phase->beat)->is_wrong);
+                QUO_STORY_BEAT (self->figure->story, phase->beat)->is_wrong
+                  && !quo_figure_withholds_end (self, phase->end));
   if (self->phases->len > 0)
     return;
   /* The window's background is grey already. */
   if (!self->figure->is_live)
     draw_panel (self, scene, plate, self->area.x, self->size.x, FALSE);
   quo_each (const QuoFigureBand, bar, self->bands)
-    if (bar->mark.kind == QUO_LANE_WRONG && bar->mark.ink.is_strong)
+    if (bar->mark.kind == QUO_LANE_WRONG && bar->mark.ink.is_strong
+        && !quo_figure_withholds_end (self, bar->end))
       draw_panel (self, scene, plate, bar->box.x - SEAM, bar->box.x + bar->box.width + SEAM, TRUE);
 }
 

@@ -6,17 +6,29 @@
 #include "diagram/views/figure/timeline.h"
 
 #include "base/each.h"
+#include "diagram/shared/lanes/motion.h"
 
 #include <math.h>
 
 static void
-draw_veil (QuoScene *scene, double left, double top, double right, double bottom)
+draw_veil (const QuoFigureRow *self, QuoScene *scene, QuoBox box)
 {
-  if (left < right)
+  if (box.width > 0)
     quo_scene_add_rectangle (scene,
                              QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH,
-                                      .opacity = 1 - QUO_MARK_FUTURE),
-                             left, top, right - left, bottom - top, 0);
+                                      .opacity = self->omits_future ? 1 : 1 - QUO_MARK_FUTURE),
+                             box.x, box.y, box.width, box.height, 0);
+}
+
+static void
+draw_empty_lanes (const QuoFigureRow *self, const QuoNotation *notation, double from)
+{
+  for (guint lane = 0; lane < self->lanes->len; lane++)
+    quo_mark_band (notation, &(QuoBandMark){ { .opacity = QUO_MARK_CONTEXT },
+                                             QUO_LANE_IDLE,
+                                             QUO_FIGURE_Y (self, lane),
+                                             from,
+                                             self->size.x - QUO_FIGURE_INSET });
 }
 
 static QuoPoint
@@ -51,17 +63,39 @@ quo_figure_draw_playback (const QuoFigureRow *self, QuoScene *scene, double now)
   g_assert (self->n_past > 0);
   notation.scene = scene;
   quo_scene_set_layer (scene, QUO_LAYER_MOVING);
-  draw_veil (scene, now, self->area.y, self->size.x,
-             self->size.y - quo_figure_axis_height (self->figure));
+  draw_veil (self, scene,
+             quo_glyph_box (now, self->area.y, self->size.x - now,
+                            self->size.y - quo_figure_axis_height (self->figure) - self->area.y));
+  if (self->omits_future && now < self->size.x - QUO_FIGURE_INSET)
+    draw_empty_lanes (self, &notation, now);
   /* The heading of the current phase stays readable. */
   quo_each (const QuoFigurePhase, phase, self->phases)
     if (!quo_figure_is_past (self, phase->start))
-      draw_veil (scene, QUO_FIGURE_X (self, phase->start), 0, QUO_FIGURE_X (self, phase->end),
-                 self->area.y);
+      draw_veil (self, scene,
+                 quo_glyph_box (QUO_FIGURE_X (self, phase->start), 0,
+                                QUO_FIGURE_X (self, phase->end) - QUO_FIGURE_X (self, phase->start),
+                                self->area.y));
   quo_each (const QuoFigureArrow, arrow, self->arrows)
     if (quo_figure_is_past (self, arrow->start) && !quo_figure_is_past (self, arrow->end))
       draw_in_flight (&notation, arrow, now);
   quo_scene_set_layer (scene, QUO_LAYER_STILL);
+}
+
+/* Draws the tokens of the messages that are in flight after @n_events, with the playhead at @now. */
+void
+quo_figure_draw_tokens (const QuoFigureRow *self, QuoScene *scene, guint32 n_events, double now)
+{
+  QuoMessageTokens tokens = { self->figure->notation, self->figure->trace, self->area };
+
+  tokens.notation.scene = scene;
+  quo_each (const QuoFigureArrow, arrow, self->arrows)
+    {
+      const QuoFlight *flight = &arrow->flight;
+
+      if (flight->send < n_events && flight->end >= n_events && flight->end < self->end)
+        quo_message_tokens_draw (&tokens, flight->send, &arrow->mark,
+                                 find_flight (&arrow->mark, fmax (now, arrow->mark.from.x)));
+    }
 }
 
 /* Marks the messages in flight of a row that is fully drawn. */

@@ -40,6 +40,8 @@ QuoScene *quo_figure_draw_thawing (const QuoFigureRow *row, const QuoLaneMap *fr
 
 /* playback.c */
 void quo_figure_draw_playback (const QuoFigureRow *self, QuoScene *scene, double now);
+void
+quo_figure_draw_tokens (const QuoFigureRow *self, QuoScene *scene, guint32 n_events, double now);
 void quo_figure_draw_flights (const QuoFigureRow *self, QuoScene *scene, double now);
 
 G_END_DECLS

@@ -519,9 +519,17 @@ append_copy (QuoScene *scene, QuoScene *part, double x)
 static gboolean
 fades_future (const Pane *self, const QuoView *view)
 {
-  return self->map != NULL && view->interaction.time > 0 && !view->interaction.shows_future
+  gboolean has_begun = view->interaction.time > 0 || view->interaction.omits_future;
+
+  return self->map != NULL && has_begun && !view->interaction.shows_future
          && view->content.find == NULL && !view->content.is_whole
-         && view->interaction.frozen == NULL;
+         && (view->interaction.frozen == NULL || view->interaction.omits_future);
+}
+
+static gboolean
+has_happened (guint64 id, gpointer n_events)
+{
+  return quo_thing_kind (id) != QUO_THING_EVENT || quo_thing_index (id) < *(guint32 *) n_events;
 }
 
 /* Draws the row at the time of @view. Its scene is made again only when the playhead passes a
@@ -529,28 +537,34 @@ fades_future (const Pane *self, const QuoView *view)
 static void
 draw_body (Pane *self, const QuoView *view, double scale, double now, QuoScene *body)
 {
-  guint n_past = fades_future (self, view)
-                   ? quo_figure_count_past (self->row, quo_playhead_n_events (self->run, view))
-                   : 0;
+  guint32 n_events = quo_playhead_n_events (self->run, view);
+  guint n_past = fades_future (self, view) ? quo_figure_count_past (self->row, n_events) : 0;
+  gboolean omits_future = n_past > 0 && view->interaction.omits_future;
 
-  if (n_past != self->row->n_past)
+  if (n_past != self->row->n_past || omits_future != self->row->omits_future)
     {
       self->row->n_past = n_past;
+      self->row->omits_future = omits_future;
       quo_scene_unref (self->scene);
       self->scene = quo_figure_draw (&self->row, 1);
     }
-  if (is_frozen (view) && view->interaction.thaw > 0)
-    {
-      g_autoptr (QuoLaneMap) frozen = unscale (view->interaction.frozen, scale, self->top);
-      g_autoptr (QuoScene) moved
-        = quo_figure_draw_thawing (self->row, frozen, view->interaction.thaw);
 
-      quo_scene_append (body, moved, 0, 0);
-      return;
-    }
+  gboolean is_thawing = is_frozen (view) && view->interaction.thaw > 0;
+  g_autoptr (QuoLaneMap) frozen
+    = is_thawing ? unscale (view->interaction.frozen, scale, self->top) : NULL;
+  g_autoptr (QuoScene) row = is_thawing
+                               ? quo_figure_draw_thawing (self->row, frozen, view->interaction.thaw)
+                               : quo_scene_ref (self->scene);
+
   if (n_past > 0)
     quo_figure_draw_playback (self->row, body, now);
-  quo_scene_append (body, self->scene, 0, 0);
+  quo_scene_append (body, row, 0, 0);
+  if (omits_future)
+    quo_scene_keep (body, has_happened, &n_events);
+  if (is_thawing)
+    return;
+  if (n_past > 0)
+    quo_figure_draw_tokens (self->row, body, n_events, now);
   if (quo_view_marks_flights (view))
     quo_figure_draw_flights (self->row, body, now);
   quo_selection_draw (view, body, light, &(Frame){ self, body });

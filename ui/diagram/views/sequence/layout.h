@@ -139,7 +139,7 @@ typedef struct
 typedef struct
 {
   double zoom; /* 0: the cache is invalid */
-  double height, thaw;
+  double height, stretch, thaw;
   gboolean is_roomy;
   const QuoLaneMap *frozen;
   QuoTime dragged_to;

@@ -144,6 +144,24 @@ quo_sequence_cut_route (QuoRowArrow *route, QuoTime time)
   update_mark (route);
 }
 
+/* Ends a bent @route that has been cut where it passes the playhead at @now. */
+void
+quo_sequence_stop_route (QuoRowArrow *route, double now)
+{
+  QuoPoint *at = route->points;
+
+  for (guint i = 1; i < route->n_points; i++)
+    if (at[i].y > now && at[i].y > at[i - 1].y)
+      {
+        double share = fmax (now - at[i - 1].y, 1) / (at[i].y - at[i - 1].y);
+
+        at[i] = quo_glyph_point (at[i - 1].x + fmin (share, 1) * (at[i].x - at[i - 1].x),
+                                 at[i - 1].y + fmin (share, 1) * (at[i].y - at[i - 1].y));
+        route->n_points = i + 1;
+        update_mark (route);
+      }
+}
+
 /* Finds the arrow that ends in @row. A statement may have two, so @send chooses one. */
 void
 quo_sequence_route (const QuoSequenceFrame *frame,

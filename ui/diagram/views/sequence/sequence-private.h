@@ -61,6 +61,7 @@ typedef struct
   /* The layout. With slanted arrows, it has only stops. */
   QuoLayoutKey   key;
   QuoPositionKey position_key;
+  double         row_space;      /* between the rows of a pane at zoom 1, px */
   GPtrArray     *stops;          /* of QuoStop, in order */
   QuoRowList     list;
   QuoRowItem    *items;          /* by row */
@@ -306,6 +307,7 @@ void     quo_sequence_level_arrow   (const QuoSequenceFrame *frame, guint32 row,
 void     quo_sequence_route         (const QuoSequenceFrame *frame, guint32 row, guint32 send,
                                      QuoRowArrow *ret_route);
 void     quo_sequence_cut_route     (QuoRowArrow *route, QuoTime time);
+void     quo_sequence_stop_route    (QuoRowArrow *route, double now);
 guint32  quo_sequence_find_arrow    (const QuoSequence *self, guint32 send);
 
 /* row-content.c */

@@ -138,6 +138,7 @@ quo_space_map_lanes (QuoSpaceTime *self, const QuoView *view, const QuoRows *row
                              view->viewport.height - head_height (view)
                                - quo_space_foot_height (self, view));
   map->is_sideways = TRUE;
+  map->stretch = self->stretch;
   return map;
 }
 
@@ -280,7 +281,7 @@ begin_track (QuoSpaceFrame *frame)
     /* Beside a selection, blue and magenta lines mean its causal past and future. */
     .has_origins
     = frame->has_colors && (frame->selected == QUO_NO_EVENT || view->content.staging != NULL),
-    .has_future = frame->selected != QUO_NO_EVENT,
+    .has_future = frame->selected != QUO_NO_EVENT && !view->interaction.omits_future,
   };
   frame->track.notation.scene = frame->scene;
   quo_chips_measure (self->chips, frame->track.notation, QUO_SPACE_CHIP, frame->track.first);

@@ -349,6 +349,35 @@ label_clock (QuoSpaceFrame *frame,
   quo_space_place_note (frame, &label, event, TRUE);
 }
 
+/* The labels of one step may need several points. Returns the last event of the one before @point,
+ * or QUO_NO_EVENT. */
+static guint32
+find_earlier_part (const QuoSpaceFrame *frame,
+                   const QuoSpacePoint *point)
+{
+  QuoTrace *trace = frame->self->trace;
+  guint32 step = quo_trace_step (trace, point->first);
+
+  for (guint32 i = point->first; i-- > step;)
+    if (quo_trace_node (trace, i) == quo_trace_node (trace, point->first) &&
+        quo_stamps_is_visible (quo_trace_kind (trace, i)) &&
+        quo_rows_next_shown (&frame->rows, i) == i)
+      return i;
+  return QUO_NO_EVENT;
+}
+
+/* Whether an earlier point already stands for the event that the process of @point counts. */
+static gboolean
+repeats_event (const QuoSpaceFrame *frame,
+               const QuoSpacePoint *point)
+{
+  QuoTrace *trace = frame->self->trace;
+  guint32 earlier = find_earlier_part (frame, point);
+
+  return earlier != QUO_NO_EVENT &&
+         quo_event_number (trace, earlier) == quo_event_number (trace, find_named (trace, point));
+}
+
 /* Returns the clock of the process of @point before and after it, if that is drawn as cells. */
 static QuoSpaceVector
 read_vector (const QuoSpaceFrame *frame,
@@ -359,8 +388,12 @@ read_vector (const QuoSpaceFrame *frame,
 
   if (frame->has_colors || (frame->excerpt != NULL && self->n_cells > 0))
     {
+      guint32 earlier = find_earlier_part (frame, point);
+      QuoSpaceVector start = quo_space_vector (self, MIN (earlier, point->first));
+
       vector = quo_space_vector (self, point->last);
-      memcpy (vector.before, quo_space_vector (self, point->first).before, sizeof vector.before);
+      memcpy (vector.before, earlier != QUO_NO_EVENT ? start.after : start.before,
+              sizeof vector.before);
     }
   return vector;
 }
@@ -373,7 +406,7 @@ claim_disc (QuoSpaceFrame       *frame,
   guint32 event = find_named (frame->self->trace, point);
   g_autofree char *name = frame->has_colors ? quo_space_disc_text (frame->self, event) : NULL;
 
-  if (name == NULL)
+  if (name == NULL || repeats_event (frame, point))
     return NULL;
 
   QuoPoint r = quo_space_radii (frame, event);
@@ -392,7 +425,7 @@ label_name (QuoSpaceFrame       *frame,
   guint32 event = find_named (trace, point);
 
   if (!frame->has_colors || !frame->view->content.is_picture ||
-      quo_event_number (trace, event) == 0 ||
+      quo_event_number (trace, event) == 0 || repeats_event (frame, point) ||
       (point->note != QUO_NO_EVENT &&
        quo_trace_note (trace, point->note, NULL) == QUO_MEANS_LOCAL_EVENT))
     return;

@@ -2,6 +2,7 @@
 diagram_sources += files (
   'arrows.c',
   'cards.c',
+  'cells.c',
   'cones.c',
   'discs.c',
   'draw.c',
@@ -11,6 +12,7 @@ diagram_sources += files (
   'frame.c',
   'lanes.c',
   'legend.c',
+  'merge.c',
   'messages.c',
   'pair.c',
   'regions.c',

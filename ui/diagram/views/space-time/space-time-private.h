@@ -16,6 +16,7 @@
 #include "trace/text/describe.h"
 #include "trace/event-names.h"
 #include "trace/fault-spans.h"
+#include "story/playback/merges.h"
 
 G_BEGIN_DECLS
 
@@ -163,6 +164,8 @@ typedef struct
   GArray        *arrows;      /* of QuoArrow */
 
   guint          n_cells;     /* of a vector; 0: vectors are written as text */
+  QuoPlayedMerges merges;
+  double         stretch;     /* of the rows that were laid out last */
   guint          n_sends;     /* of the run, up to one more than QUO_SPACE_PILLS_MAX */
   gboolean       discs_name_processes; /* otherwise they have only the numbers of events */
   GHashTable    *vectors;     /* of QuoSpaceVector, by event */
@@ -389,7 +392,12 @@ void quo_space_draw_quiet (QuoSpaceFrame *frame);
 void quo_space_draw_step (QuoSpaceTime *self, const QuoView *view, QuoScene *scene);
 void quo_space_invalidate_step (QuoSpaceTime *self);
 
-/* vectors.c */
+/* cells.c */
+QuoFont        quo_space_cell_font          (double                size,
+                                             gboolean              is_strong);
+double         quo_space_cell_width         (QuoSpaceTime         *self,
+                                             gint64                count,
+                                             double                size);
 gboolean       quo_space_is_tick            (QuoSpaceTime         *self,
                                              guint32               event);
 QuoSpaceVector quo_space_vector             (QuoSpaceTime         *self,
@@ -399,19 +407,26 @@ gboolean       quo_space_vector_has_changed (const QuoSpaceVector *vector);
 gboolean       quo_space_message_vector     (QuoSpaceTime         *self,
                                              guint32               send,
                                              QuoSpaceVector       *ret_vector);
-double         quo_space_stamp_width        (QuoSpaceTime         *self,
-                                             const QuoSpaceVector *vector);
 double         quo_space_cells_width        (QuoSpaceTime         *self,
                                              const QuoSpaceVector *vector,
                                              double                size);
-gboolean       quo_space_claim              (QuoSpaceFrame        *frame,
-                                             QuoBox                box,
-                                             float                 gap);
+void           quo_space_draw_entries       (QuoSpaceFrame        *frame,
+                                             const QuoSpaceVector *vector,
+                                             double                x,
+                                             double                y,
+                                             double                size);
 double         quo_space_draw_cells         (QuoSpaceFrame        *frame,
                                              const QuoSpaceVector *vector,
                                              double                x,
                                              double                y,
                                              double                size);
+
+/* vectors.c */
+double         quo_space_stamp_width        (QuoSpaceTime         *self,
+                                             const QuoSpaceVector *vector);
+gboolean       quo_space_claim              (QuoSpaceFrame        *frame,
+                                             QuoBox                box,
+                                             float                 gap);
 void           quo_space_draw_vector        (QuoSpaceFrame        *frame,
                                              const QuoSpacePoint  *point,
                                              const QuoSpaceVector *vector,

@@ -133,6 +133,7 @@ space_create (QuoRun     *run,
     self->n_cells = quo_trace_n_nodes (self->trace);
   quo_space_find_pair (self, FALSE);
   count_sends (self);
+  self->merges = quo_trace_find_played_merges (self->trace);
   /* A version vector has the chips of its values. */
   self->chips = quo_chips_new (run, g_hash_table_size (self->versions) == 0 ? self->writers : NULL);
   self->chips->offset = self->n_cells > 0 ? quo_space_measure_discs (self) + 3 : 0;
@@ -204,6 +205,7 @@ space_extended (gpointer data)
     quo_fold_extend (self->fold);
   quo_space_find_versions (self);
   count_sends (self);
+  self->merges = quo_trace_find_played_merges (self->trace);
   order_lanes (self);
 }
 
@@ -241,12 +243,16 @@ stretch (QuoSpaceTime  *self,
   double natural = self->n_cells > 0 ? CELLS_PICTURE_WIDTH : PICTURE_WIDTH;
   double room = (width > 0 ? width : natural) - rows->start - (self->is_editable ? EDIT_ROOM : END_ROOM);
 
-  if (rows->is_to_scale || length <= 0 || room <= length)
+  self->stretch = 1;
+  if (rows->is_to_scale || length <= 0)
     return;
-  if (rows->offsets != NULL && quo_steady_layout_applies (&self->steady, view))
+  if (view->viewport.stretch > 0)
+    self->stretch = view->viewport.stretch;
+  else if (room > length && rows->offsets != NULL && quo_steady_layout_applies (&self->steady, view))
     keep_places (self, rows, room - length);
   else
-    rows->row_height *= MIN (room / length, STRETCH_MAX);
+    self->stretch = CLAMP (room / length, 1, STRETCH_MAX);
+  rows->row_height *= self->stretch;
 }
 
 static void

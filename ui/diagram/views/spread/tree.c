@@ -340,7 +340,8 @@ quo_spread_draw_tree (QuoSpreadFrame *frame, QuoBox card)
   quo_spread_draw_partitions (frame, tree.area, time_x, &tree);
 
   /* A picture of the whole run has no playhead that would explain pale nodes. */
-  gboolean shows_future = !frame->view->content.hides_future && !frame->view->content.is_whole;
+  gboolean shows_future = !frame->view->content.hides_future && !frame->view->content.is_whole
+                          && !frame->view->interaction.omits_future;
 
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
   for (guint place = 0; place < self->places->len; place++)

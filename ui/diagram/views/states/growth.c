@@ -9,6 +9,9 @@
 /* The room that the view keeps before it is magnified, px. */
 #define WIDTH_MIN  780.0
 #define HEIGHT_MIN 530.0
+/* The same, without the strip of roles. */
+#define BARE_WIDTH_MIN  640.0
+#define BARE_HEIGHT_MIN 380.0
 
 /* The sizes of the small font, px. */
 #define TEXT     11
@@ -45,8 +48,10 @@ covers (Completeness one, Completeness other)
 double
 quo_states_find_growth (QuoStates *self, const QuoStatesFormat *format)
 {
-  double most
-    = fmin (TEXT * fmin (format->width / WIDTH_MIN, format->height / HEIGHT_MIN), TEXT_MAX);
+  double room = format->has_strip
+                  ? fmin (format->width / WIDTH_MIN, format->height / HEIGHT_MIN)
+                  : fmin (format->width / BARE_WIDTH_MIN, format->height / BARE_HEIGHT_MIN);
+  double most = fmin (TEXT * room, TEXT_MAX);
 
   if (most < TEXT + 1)
     return 1;

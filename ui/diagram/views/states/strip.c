@@ -568,7 +568,7 @@ axis_end (const QuoStatesFrame *frame)
   return end;
 }
 
-/* While the run plays, the future is pale, so that the strip agrees with the states above it. The
+/* While the run plays, the future is absent, so that the strip agrees with the states above it. The
  * playback of an edit leaves it drawn. */
 static void
 draw_playhead (const QuoStrips *strip)
@@ -578,18 +578,17 @@ draw_playhead (const QuoStrips *strip)
   double x = quo_timeline_x (&strip->line, MIN (frame->time, strip->line.end));
   QuoView view = *frame->view;
 
-  if (view.interaction.is_moving && !view.content.hides_future && !view.content.is_whole
-      && !view.interaction.shows_future && frame->time < strip->line.end)
+  if (view.interaction.omits_future && !view.content.hides_future && !view.content.is_whole
+      && frame->time < strip->line.end)
     {
-      /* The window also fades the times without a leader, which would give the ending away. */
+      /* The window also hides the times without a leader, which would give the ending away. */
       double foot = view.content.is_picture || strip->is_brief ? 1 : foot_height (frame->self) - 4;
 
       quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
       quo_scene_add_rectangle (frame->scene,
-                               QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH,
-                                        .opacity = 0.8F),
-                               x, rows->y - 2, rows->x + rows->width + 1 - x,
-                               rows->height + 2 + foot, 0);
+                               QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH), x,
+                               rows->y - 2, rows->x + rows->width + 1 - x, rows->height + 2 + foot,
+                               0);
       view.content.hides_future = TRUE;
     }
   quo_cursor_draw (frame->scene, &view, *rows, x, TRUE);

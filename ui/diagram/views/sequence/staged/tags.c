@@ -309,7 +309,7 @@ tag_message (Placer *placer, const QuoStagedMoment *moment)
   return place_on_arrow (placer, tag, ends, is_at_sender) || is_shared (self, &tag);
 }
 
-/* Places @tag beside the lane of @participant, preferably on its outer side. */
+/* Places @tag beside the lane of @participant or a value on it, preferably on its outer side. */
 static gboolean
 place_beside (Placer *placer, QuoTag tag, guint participant, double at)
 {
@@ -320,11 +320,12 @@ place_beside (Placer *placer, QuoTag tag, guint participant, double at)
 
   measure (placer, &tag);
 
-  static const double shifts[] = { 0, -1, 1, -2, 2 };
+  static const double shifts[] = { 0, -1, 1, -2, 2, -3, 3 };
   double aside = 11;
 
   quo_each (const QuoTag, other, self->tags)
-    if (quo_boxes_overlap (&other->box, &(QuoBox){ point.x, point.y, 1, 1 }))
+    if (other->kind == QUO_TAG_VALUES
+        && quo_boxes_overlap (&other->box, &(QuoBox){ point.x, point.y, 1, 1 }))
       aside = other->box.width / 2 + 4;
   for (guint i = 0; i < 2 * G_N_ELEMENTS (shifts); i++)
     add_spot (placer, point.x + (i % 2 == 0 ? outwards : -outwards) * (tag.box.width / 2 + aside),
