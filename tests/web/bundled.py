@@ -42,11 +42,11 @@ def compare(page, name):
         # A playground has no headline, and its run grows while it is watched.
         return [] if page.has('Play') else [f'{name} has no controls']
     headline = scenario['task']['text'] if 'task' in scenario else reference.headline(linux)
-    if page.headline() != headline:
+    if not page.tells(headline):
         page.value('activate("views.show::network")')
         page.settle()
     saved = json.loads(page.value('probe.takeDownload("page.save")'))
-    found = saved['saved-with']['run'], page.headline()
+    found = saved['saved-with']['run'], headline if page.tells(headline) else page.headline()
     expected = linux['digest'], headline
     return [] if found == expected else [f'{name}: {found} is not {expected}']
 

@@ -153,17 +153,32 @@ def the_keyboard_follows_a_chain():
         expect(page, 'choose Isolate', lambda: page.keys('i'), 'A replaced C as leader')
         expect(page, 'choose Heal', lambda: page.keys('h'), 'C was isolated for')
 
-        healed = page.headline()
+        healed = 'C was isolated for 440 ms'
         focus_by_keys(page, page.control('heal*'))
         page.keys('ArrowLeft')
-        assert page.headline() != healed
+        assert not page.tells(healed), page.headline()
         page.keys('Control+z')
-        tap.same(page.headline(), healed)
+        assert page.tells(healed), page.headline()
         focus_by_keys(page, page.control('heal*'))
         page.keys('Enter')
         focus_by_keys(page, f'{page.control("Time")}.lastChild')
         page.keys('Control+a', *'9s', 'Enter')
         tap.same(page.value(f'{page.control("heal*")}.ariaValueText'), '9 s')
+
+
+def a_cluster_plays_on_until_it_is_paused():
+    with visit() as page:
+        page.load('start/raft', motion='no-preference')
+        before = page.scenario()['until']
+        page.value('activate("time.play")')
+        page.until('document.querySelector("#sentences .moment")?.textContent.includes("goes on")')
+        tap.same(page.headline(), '')
+        page.value('activate("time.play")')
+        page.settle()
+        assert page.headline().startswith('A has been leader'), page.headline()
+        assert page.scenario()['until'] != before
+        page.keys('Control+z')
+        tap.same(page.scenario()['until'], before)
 
 
 def a_starter_plays_and_then_tells_its_ending():
@@ -182,4 +197,5 @@ def a_starter_plays_and_then_tells_its_ending():
 
 CLAIMS = [*((a_chain_leads_to_its_lesson, name, device) for name in CHAINS for device in DEVICES),
           *((a_finger_follows_a_chain_on_a_phone, name) for name in CHAINS),
-          the_keyboard_follows_a_chain, a_starter_plays_and_then_tells_its_ending]
+          the_keyboard_follows_a_chain, a_cluster_plays_on_until_it_is_paused,
+          a_starter_plays_and_then_tells_its_ending]

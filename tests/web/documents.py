@@ -178,7 +178,7 @@ def a_saved_file_runs_on_the_command_line(device):
         path = page.download('Save')
         tap.same(path.name, 'Two-phase commit.quorate.json')
         run = reference.report(path)
-        tap.same(page.headline(), reference.headline(run))
+        assert page.tells(reference.headline(run)), page.headline()
         tap.same(json.loads(path.read_text('utf-8'))['saved-with']['run'], run['digest'])
 
 

@@ -173,7 +173,7 @@ def an_edit_reaches_the_link(edit, device):
         run = reference.report_on_text(reference.decode(page.address()))
         page.load(page.address().partition('#')[2])
         page.choose('Network')
-        tap.same(page.headline(), reference.headline(run))
+        assert page.tells(reference.headline(run)), page.headline()
 
 
 def the_keyboard_edits_the_cluster():

@@ -109,7 +109,15 @@ class Page(Browser):
                           '.map((each) => each.textContent).join("")')
 
     def headline(self):
-        return self.text('#sentences :is(.headline, .trigger)')
+        """Returns the verdict's sentences as they are shown, without what an edit has changed."""
+        parts = (self.text(f'#sentences {part}')
+                 for part in (':is(.headline, .verdict)', '.verdict ~ .rest'))
+        return ' '.join(parts).partition(' Before: ')[0].strip()
+
+    def tells(self, headline):
+        """The bar begins with the most important sentence, so their order may differ."""
+        shown = self.headline()
+        return all(sentence in shown for sentence in headline.split('. '))
 
     def notice(self):
         return self.text('#notice .text')

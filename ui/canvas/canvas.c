@@ -196,6 +196,7 @@ quo_canvas_set_diagram (QuoCanvas *self, const char *id)
   if (quo_diagram_class_tells_story (self->klass))
     g_clear_pointer (&self->view.content.expanded, g_array_unref);
   quo_freeze_forget_steady (self);
+  self->view.viewport.stretch = 0;
   self->klass = klass;
   quo_canvas_choose_parts (self);
   quo_viewport_keep_fitted (self);

@@ -98,6 +98,7 @@ GArray *quo_canvas_nodes_within (QuoCanvas *self, QuoBox area);
 void quo_canvas_show_menu (QuoCanvas *self, guint64 thing, double x, double y);
 void quo_canvas_set_has_menu (QuoCanvas *self, gboolean has_menu);
 gboolean quo_canvas_has_menu (QuoCanvas *self);
+gboolean quo_canvas_holds_time (QuoCanvas *self);
 void quo_canvas_set_stretch (QuoCanvas *self, QuoTime from, QuoTime to);
 void quo_canvas_get_stretch (QuoCanvas *self, QuoTime *ret_from, QuoTime *ret_to);
 void quo_canvas_compare (QuoCanvas *self, QuoRun *other, QuoTime parting, gboolean is_fixed);

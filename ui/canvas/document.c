@@ -9,6 +9,8 @@
 #include "canvas/viewport/viewport.h"
 #include "diagram/pages/registry.h"
 #include "diagram/shared/edit-controls.h"
+#include "document/onward.h"
+#include "scenario/automatic-until.h"
 
 static void
 adopt_verdicts (QuoCanvas *self)
@@ -43,9 +45,34 @@ quo_canvas_make_diagram (QuoCanvas *self)
   quo_canvas_lay_out (self, TRUE);
 }
 
+/* Whether the new run is the one that is drawn, played on or paused. */
+static gboolean
+is_extension (QuoCanvas *self)
+{
+  if (!quo_document_has_gone_on (self->document) || quo_document_is_previewing (self->document))
+    return FALSE;
+  return quo_document_is_going_on (self->document)
+         || quo_scenario_equal_but_for_until (quo_run_scenario (quo_canvas_run (self)),
+                                              quo_document_scenario (self->document));
+}
+
+/* Frees the diagram if it is that of an earlier run. */
+static void
+leave_old_run (QuoCanvas *self)
+{
+  if (self->diagram == NULL || quo_diagram_run (self->diagram) == quo_document_run (self->document))
+    return;
+  if (is_extension (self))
+    quo_freeze_for_extension (self);
+  g_clear_pointer (&self->diagram, quo_diagram_free);
+}
+
 static void
 on_run (QuoCanvas *self)
 {
+  leave_old_run (self);
+  if (!quo_document_has_gone_on (self->document))
+    self->view.viewport.stretch = 0;
   if (!quo_document_is_previewing (self->document))
     quo_gestures_cancel (quo_canvas_gestures (self));
   if (quo_document_run (self->document) == NULL)
@@ -121,16 +148,22 @@ on_time (QuoCanvas *self)
   self->view.interaction.time = quo_document_time (self->document);
   follow_step (self, TRUE);
   quo_unfolding_follow_time (quo_canvas_unfolding (self));
-  quo_freeze_end_thaw (self);
+  if (!quo_document_is_going_on (self->document))
+    quo_freeze_end_thaw (self);
   quo_canvas_invalidate (self);
-  quo_canvas_reveal_time (self);
+  /* A page that turns at once would look like a jump of a cluster that lives on. */
+  if (quo_document_is_going_on (self->document) && quo_document_is_moving (self->document))
+    quo_freeze_glide_to_time (self);
+  else
+    quo_canvas_reveal_time (self);
   quo_canvas_tell (self);
 }
 
 static void
-on_playback (QuoCanvas *self, gboolean is_playing)
+on_playback (QuoCanvas *self)
 {
-  self->view.interaction.is_moving = is_playing;
+  self->view.interaction.is_moving = quo_document_is_moving (self->document);
+  self->view.interaction.omits_future = quo_document_omits_future (self->document);
   quo_canvas_invalidate (self);
 }
 
@@ -153,8 +186,7 @@ static void
 on_verdicts (QuoCanvas *self)
 {
   /* A new run may be notified after its verdicts, which do not fit the old diagram. */
-  if (self->diagram != NULL && quo_diagram_run (self->diagram) != quo_document_run (self->document))
-    g_clear_pointer (&self->diagram, quo_diagram_free);
+  leave_old_run (self);
 
   /* The rows of a violation move everything below them. */
   gboolean follows = quo_canvas_is_following (self);
@@ -226,6 +258,7 @@ quo_canvas_watch_document (QuoCanvas *self)
   g_signal_connect_swapped (document, "answer-deepened", G_CALLBACK (on_answer_deepened), self);
   g_signal_connect_swapped (document, "notify::find", G_CALLBACK (on_find), self);
   g_signal_connect_swapped (document, "playback", G_CALLBACK (on_playback), self);
+  g_signal_connect_swapped (document, "withheld", G_CALLBACK (on_playback), self);
   self->view.interaction.is_moving = FALSE;
   quo_canvas_watch_effects (self);
   self->view.content.model = quo_document_model (document);

@@ -275,7 +275,8 @@ quo_unfolding_follow_time (QuoUnfolding *self)
   QuoCanvas *canvas = self->canvas;
   const QuoView *view = quo_canvas_view (canvas);
   gboolean is_seek
-    = !view->interaction.is_moving && view->interaction.frozen == NULL && view->interaction.time > 0
+    = !view->interaction.is_moving && !view->interaction.omits_future
+      && view->interaction.frozen == NULL && view->interaction.time > 0
       && view->interaction.time < quo_document_timeline_end (quo_canvas_document (canvas));
 
   g_clear_handle_id (&self->seek_source, g_source_remove);

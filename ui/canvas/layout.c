@@ -11,6 +11,7 @@
 #include "diagram/views/algorithm/algorithm.h"
 #include "diagram/views/exercise/exercise.h"
 #include "diagram/views/network/pin.h"
+#include "document/onward.h"
 #include "document/wait.h"
 
 /* So many events are laid out in about 4 ms. */
@@ -84,6 +85,9 @@ work (QuoJob *job, gpointer input, GError **error)
     quo_diagram_prepare (layout->diagram, &layout->view);
   if (!quo_job_is_cancelled (job) && is_graph (layout->klass))
     find_routes (layout);
+  /* A figure fits its row to the view when it is first measured. */
+  if (!quo_job_is_cancelled (job) && quo_diagram_class_tells_story (layout->klass))
+    quo_diagram_extent (layout->diagram, &layout->view, &(double){ 0 }, &(double){ 0 });
   if (layout->klass == &quo_algorithm_diagram)
     quo_algorithm_view_read (layout->diagram, &layout->view, quo_job_cancel_flag (job));
   return layout;
@@ -185,6 +189,9 @@ needs_thread (QuoCanvas *self, QuoRun *run)
     return TRUE;
   if (self->klass == &quo_exercise_diagram)
     return self->diagram == NULL && quo_exercise_diagram_is_slow (run);
+  /* Time waits for a thread, so only a figure has one: untangling it can take several frames. */
+  if (quo_document_is_going_on (self->document))
+    return self->diagram == NULL && quo_diagram_class_tells_story (self->klass);
   if (quo_run_n_events (run) > EVENTS_AT_ONCE)
     return self->diagram == NULL || self->klass->prepare != NULL;
   return self->diagram == NULL && is_graph (self->klass) && quo_network_has_many_cards (run);
@@ -232,9 +239,12 @@ quo_canvas_remake_diagram (QuoCanvas *self)
   quo_canvas_lay_out (self, FALSE);
 }
 
-/* After an edit, the host shows the previous graph until the next one is ready. */
+/* After an edit, the host shows the previous graph until the next one is ready. It does the same for
+ * any view of a run that is played on. */
 gboolean
 quo_canvas_keeps_picture (QuoCanvas *self)
 {
-  return self->laid_out == self->klass && is_graph (self->klass);
+  return self->laid_out == self->klass
+         && (is_graph (self->klass)
+             || (self->document != NULL && quo_document_is_going_on (self->document)));
 }

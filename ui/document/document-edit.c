@@ -6,6 +6,7 @@
 
 #include "answer/experiment/settling.h"
 #include "document/detour.h"
+#include "document/onward.h"
 #include "document/script.h"
 #include "document/selector.h"
 #include "document/solving.h"
@@ -86,6 +87,18 @@ quo_document_date_edit (QuoDocument *self, QuoScenario *edited)
                           quo_document_original_run (self));
 }
 
+/* An automatic duration keeps all that has been played on. */
+static QuoScenario *
+settle (QuoDocument *self, QuoScenario *edited)
+{
+  g_autoptr (QuoScenario) settled = quo_scenario_with_settled_until (edited);
+  gboolean is_cut_short = quo_scenario_has_automatic_until (settled)
+                          && quo_scenario_until (settled) < self->onward.reached;
+
+  return is_cut_short ? quo_scenario_with_computed_until (settled, self->onward.reached)
+                      : g_steal_pointer (&settled);
+}
+
 /* Returns @edited as the undo step should have it. An edit of the texts keeps the duration. */
 QuoScenario *
 quo_document_amend (QuoDocument *self, QuoScenario *edited)
@@ -97,6 +110,7 @@ quo_document_amend (QuoDocument *self, QuoScenario *edited)
     = keeps_title ? quo_scenario_ref (dated) : quo_scenario_without_starter_title (dated);
   g_autoptr (QuoScenario) next = quo_scenario_without_starter_summary (titled);
   gboolean keeps_duration = self->is_restoring || quo_document_is_solving (self)
+                            || self->onward.is_active
                             || (quo_scenario_equal_but_for_until (before, edited)
                                 && has_same_member (before, edited, "expect")
                                 && has_same_member (before, edited, QUO_AUTOMATIC_UNTIL));
@@ -104,7 +118,7 @@ quo_document_amend (QuoDocument *self, QuoScenario *edited)
   if (keeps_duration)
     return g_steal_pointer (&next);
 
-  QuoScenario *settled = quo_scenario_with_settled_until (next);
+  QuoScenario *settled = settle (self, next);
 
   quo_document_await_effect (self, settled);
   return settled;
@@ -215,7 +229,7 @@ quo_document_act (QuoDocument *self, JsonObject *action, GError **error)
 
   if (!json_object_has_member (action, "at"))
     {
-      g_autofree char *at = quo_time_format (self->time);
+      g_autofree char *at = quo_time_format (quo_document_action_time (self));
 
       json_object_set_string_member (action, "at", at);
     }

@@ -25,6 +25,10 @@ QuoJob *quo_simulation_start_lesson (QuoScenario *scenario,
                                      QuoTime      until,
                                      QuoJobDone   done,
                                      gpointer     user_data);
+QuoJob *quo_simulation_start_narrated (QuoScenario *scenario,
+                                       QuoTime      until,
+                                       QuoJobDone   done,
+                                       gpointer     user_data);
 QuoJob *quo_judging_start    (QuoRun      *run,
                               QuoVerdicts *known,
                               QuoModel     model,
@@ -76,6 +80,16 @@ typedef struct
   QuoScenario *told_scenario;
 } QuoDetour;
 
+/* The state of onward.c. */
+typedef struct
+{
+  gboolean is_active;
+  QuoTime reached;        /* the furthest time shown; 0 unless the run has been played on */
+  QuoTime least;          /* the duration before that */
+  gboolean has_open_step; /* the latest undo step takes the next move of the end too */
+  gboolean is_moving_end; /* the current edit is such a move */
+} QuoOnward;
+
 /* The state of document-effect.c. */
 typedef struct
 {
@@ -96,9 +110,12 @@ struct _QuoDocument
   QuoJob *job;
   QuoPreview preview;
   gboolean shows_future;
+  gboolean is_withheld;  /* the future stays absent during a pause */
+  gboolean is_stepwise;  /* playback shows each step at once */
   gboolean holds_future; /* a change of the time resets neither that nor @last_in_sight */
   QuoTime last_in_sight; /* views do not follow the time beyond it; 0: they do */
   QuoEditEffect effect;
+  QuoOnward onward;
   gboolean is_restoring; /* the current step puts back a scenario, and is not a new edit */
   gboolean is_solving;   /* see solving.h */
   char *find_words;      /* what a person looks for; or NULL */
@@ -231,6 +248,9 @@ void     quo_document_play_on          (QuoDocument *self,
 QuoScenario *quo_document_as_attempt (QuoDocument *self, QuoScenario *edited, GError **error);
 gboolean quo_document_check_attempt (QuoDocument *self, QuoScenario *edited, GError **error);
 gboolean quo_document_refuse (QuoDocument *self, QuoScenario *edited);
+
+/* onward.c */
+void quo_document_follow_onward (QuoDocument *self);
 
 /* document-moments.c */
 void quo_document_forget_narrative (QuoDocument *self);

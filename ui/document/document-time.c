@@ -139,7 +139,7 @@ void
 quo_document_set_time (QuoDocument *self, QuoTime time)
 {
   g_return_if_fail (QUO_IS_DOCUMENT (self));
-  move_to (self, time, QUO_AHEAD);
+  move_to (self, self->onward.is_active ? MIN (time, self->onward.reached) : time, QUO_AHEAD);
 }
 
 /* As quo_document_set_time(), one frame later. The faster time is played, the further
@@ -147,6 +147,9 @@ quo_document_set_time (QuoDocument *self, QuoTime time)
 void
 quo_document_play_on (QuoDocument *self, QuoTime step)
 {
+  if (self->onward.is_active)
+    self->onward.reached
+      = MAX (self->onward.reached, MIN (self->time + step, quo_document_end (self)));
   move_to (self, MIN (self->time + step, quo_document_timeline_end (self)),
            MAX (QUO_AHEAD, 30 * step));
 }

@@ -224,9 +224,12 @@ quo_document_start_job (QuoDocument *self)
   g_clear_pointer (&self->job, quo_job_stop);
   g_clear_handle_id (&self->extend_source, g_source_remove);
 
-  self->job
-    = is_lesson ? quo_simulation_start_lesson (scenario, until, on_job_done, self)
-                : quo_simulation_start (scenario, until, on_job_done, self);
+  if (self->onward.is_active || self->onward.is_moving_end)
+    self->job = quo_simulation_start_narrated (scenario, until, on_job_done, self);
+  else if (is_lesson)
+    self->job = quo_simulation_start_lesson (scenario, until, on_job_done, self);
+  else
+    self->job = quo_simulation_start (scenario, until, on_job_done, self);
   quo_document_watch_progress (self);
   if (!was_running)
     quo_document_notify (self, QUO_DOCUMENT_IS_RUNNING);
@@ -247,6 +250,7 @@ take_in (QuoDocument *self,
   quo_edit_effect_clear (&self->effect);
   self->shows_future = self->holds_future = FALSE;
   self->last_in_sight = 0;
+  self->onward = (QuoOnward){ 0 };
   self->investigation.has_open_question = FALSE;
   g_object_freeze_notify (G_OBJECT (self));
   quo_document_stop_reading (self);
@@ -303,7 +307,7 @@ quo_document_edited (QuoDraft *draft, gboolean matters)
   gboolean was_previewing = quo_document_stop_preview (self);
 
   quo_document_withdraw_effect (self);
-  self->shows_future |= matters && !self->is_restoring;
+  self->shows_future |= matters && !self->is_restoring && !self->onward.is_active;
   if (matters)
     self->last_in_sight = 0;
   if (quo_draft_kind (draft) == &quo_run_content)
@@ -518,6 +522,9 @@ quo_document_class_init (QuoDocumentClass *klass)
   /* With whether a player has begun to move the time, or has paused. */
   g_signal_new ("playback", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 1, G_TYPE_BOOLEAN);
+  /* See quo_document_withhold_future(). */
+  g_signal_new ("withheld", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 0);
   /* A run is shown that is not a preview. With whether it follows from a direct edit, which undo,
    * redo and the source text are not. */
   g_signal_new ("run-replaced", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
@@ -540,6 +547,7 @@ static void
 on_content (QuoDocument *self)
 {
   quo_document_follow_script (self);
+  quo_document_follow_onward (self);
   quo_document_notify (self, QUO_DOCUMENT_SCENARIO);
 }
 

@@ -696,6 +696,25 @@ quo_draft_continue_edit (QuoDraft *self, gpointer content)
   QUO_DRAFT_GET_CLASS (self)->edited (self, TRUE);
 }
 
+/* Returns the content that Undo would restore, or NULL. */
+gpointer
+quo_draft_undo_content (QuoDraft *self)
+{
+  GPtrArray *undo = PRIVATE (self)->undo;
+
+  return undo->len > 0 ? ((Step *) g_ptr_array_index (undo, undo->len - 1))->content : NULL;
+}
+
+/* Lets Undo restore @content instead, which is of the same kind. */
+void
+quo_draft_set_undo_content (QuoDraft *self, gpointer content)
+{
+  GPtrArray *undo = PRIVATE (self)->undo;
+
+  g_return_if_fail (undo->len > 0);
+  replace (PRIVATE (self), &((Step *) g_ptr_array_index (undo, undo->len - 1))->content, content);
+}
+
 /**
  * quo_draft_excuse_edit:
  *

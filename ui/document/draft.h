@@ -105,6 +105,8 @@ void                  quo_draft_edit        (QuoDraft             *self,
 void                  quo_draft_return_to   (QuoDraft             *self,
                                              gpointer              content);
 void quo_draft_continue_edit (QuoDraft *self, gpointer content);
+gpointer quo_draft_undo_content (QuoDraft *self);
+void quo_draft_set_undo_content (QuoDraft *self, gpointer content);
 void quo_draft_excuse_edit (QuoDraft *self);
 void quo_draft_set_playing (QuoDraft *self, gboolean is_playing);
 void                  quo_draft_undo        (QuoDraft             *self);

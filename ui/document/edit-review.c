@@ -5,6 +5,7 @@
 #include "base/gettext.h"
 #include "document/fit.h"
 #include "document/job.h"
+#include "document/onward.h"
 #include "document/pending.h"
 #include "document/preview.h"
 #include "document/script.h"
@@ -233,7 +234,9 @@ on_run_replaced (QuoEditReview *self, gboolean is_direct)
   gboolean goes_on
     = is_direct && base != NULL && (self->is_in_series || completes_action (run, last, base));
   QuoRun *previous = goes_on ? base : last;
-  QuoReviewExtent extent = self->policy (self->policy_data);
+  QuoReviewExtent extent = quo_document_is_going_on (self->document)
+                             ? QUO_REVIEW_NOTHING
+                             : self->policy (self->policy_data);
 
   self->current = quo_run_ref (run);
   forget_change (self);

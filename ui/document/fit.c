@@ -83,10 +83,13 @@ quo_document_set_fitted (QuoDocument *self, gboolean is_fitted)
   quo_document_update_fit (self);
 }
 
-/* Returns the end of the fitted timeline, or else that of the run. */
+/* Returns the end of the fitted timeline, or else that of the run. While the run is played on, it
+ * reaches as far as that has been watched. */
 QuoTime
 quo_document_timeline_end (QuoDocument *self)
 {
   g_return_val_if_fail (QUO_IS_DOCUMENT (self), 0);
+  if (self->onward.is_active)
+    return self->onward.reached;
   return self->fitted_end > 0 ? self->fitted_end : quo_document_end (self);
 }

@@ -113,7 +113,7 @@ static gboolean
 is_steady (QuoDocument *self)
 {
   gboolean is_growing
-    = self->extend_source != 0
+    = self->extend_source != 0 || self->onward.is_active
       || (self->investigation.is_playing && quo_run_status (self->run) == QUO_SIM_MORE);
 
   return quo_document_answer (self) != NULL && !is_growing && !self->preview.is_queued
@@ -154,13 +154,15 @@ quo_document_stop_investigating (QuoDocument *self)
   state->is_requested = state->is_cancelled = state->wants_remedies = FALSE;
 }
 
-/* An endless run is investigated only while it is paused. */
+/* A run that grows is investigated only while it is paused. */
 void
 quo_document_set_playing (QuoDocument *self, gboolean is_playing)
 {
   self->investigation.is_playing = is_playing;
   self->holds_future &= is_playing;
   g_signal_emit_by_name (self, "playback", is_playing);
+  if (!is_playing && self->onward.reached > 0)
+    quo_document_investigate (self);
   if (self->run == NULL || quo_run_status (self->run) != QUO_SIM_MORE)
     return;
   quo_document_stop_investigating (self);

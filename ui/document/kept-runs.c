@@ -4,7 +4,9 @@
 
 #include "base/gettext.h"
 #include "document/investigation.h"
+#include "document/onward.h"
 #include "document/preview.h"
+#include "scenario/automatic-until.h"
 #include "document/job.h"
 #include "document/same-run.h"
 
@@ -156,6 +158,15 @@ on_answer (QuoKeptRuns *self)
     g_signal_emit (self, changed_signal, 0);
 }
 
+/* Playing on makes no new run to return to. */
+static gboolean
+is_played_on (QuoKeptRuns *self, QuoScenario *scenario)
+{
+  return self->current >= 0 && quo_document_has_gone_on (self->document)
+         && quo_scenario_equal_but_for_until (nth_kept (self, (guint) self->current)->scenario,
+                                              scenario);
+}
+
 static void
 on_run (QuoKeptRuns *self)
 {
@@ -175,7 +186,8 @@ on_run (QuoKeptRuns *self)
   if (scenario == NULL || quo_document_is_previewing (self->document))
     return;
 
-  self->current = find (self, scenario);
+  if (!is_played_on (self, scenario))
+    self->current = find (self, scenario);
   if (self->current < 0)
     {
       kept = g_new0 (QuoKeptRun, 1);

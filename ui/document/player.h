@@ -19,6 +19,9 @@ G_DECLARE_FINAL_TYPE (QuoPlayer, quo_player, QUO, PLAYER, GObject)
 
 QuoPlayer *quo_player_new         (QuoDocument *document);
 void       quo_player_play        (QuoPlayer   *self);
+void       quo_player_play_on     (QuoPlayer   *self);
+void quo_player_end_play_on (QuoPlayer *self);
+void       quo_player_replay      (QuoPlayer   *self);
 void       quo_player_pause       (QuoPlayer   *self);
 gboolean   quo_player_is_playing  (QuoPlayer   *self);
 double     quo_player_speed       (QuoPlayer   *self);
@@ -33,6 +36,8 @@ void       quo_player_frame       (QuoPlayer   *self,
                                    gint64       frame_time_us);
 
 void quo_player_set_passage (QuoPlayer *self, GArray *pace);
+void quo_player_set_animated (QuoPlayer *self, gboolean is_animated);
+gboolean quo_player_has_told (QuoPlayer *self, QuoTime time);
 const char *quo_player_sentence (QuoPlayer *self, gsize *ret_reason_length);
 
 /* Gets the simulated time that a frame covers at the player's speed, and returns what it is to

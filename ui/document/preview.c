@@ -203,6 +203,30 @@ quo_document_shows_future (QuoDocument *self)
   return self->shows_future;
 }
 
+/* Whether later events are absent, and not pale. */
+gboolean
+quo_document_omits_future (QuoDocument *self)
+{
+  return !self->shows_future && (self->investigation.is_playing || self->is_withheld);
+}
+
+/* Whether playback moves things between their events. */
+gboolean
+quo_document_is_moving (QuoDocument *self)
+{
+  return self->investigation.is_playing && !self->is_stepwise;
+}
+
+/* While the ending @is_withheld, the future stays absent during a pause too. */
+void
+quo_document_withhold_future (QuoDocument *self, gboolean is_withheld)
+{
+  if (is_withheld == self->is_withheld)
+    return;
+  self->is_withheld = is_withheld;
+  g_signal_emit_by_name (self, "withheld");
+}
+
 /* Draws later events in full until the time changes. */
 void
 quo_document_show_future (QuoDocument *self)

@@ -14,6 +14,7 @@ typedef struct
   QuoTime until;
   guint32 n_answered_max; /* events; a longer run comes without its answer */
   gboolean is_lesson;
+  gboolean is_narrated;
 } Simulation;
 
 static void
@@ -65,6 +66,8 @@ simulate (QuoJob *job, gpointer input, GError **error)
     quo_run_prepare_answer (run);
   if (!quo_job_is_cancelled (job) && self->is_lesson)
     investigate_lesson (run, quo_job_cancel_flag (job));
+  if (!quo_job_is_cancelled (job) && self->is_narrated)
+    quo_run_narrate (run, quo_job_cancel_flag (job));
   return run;
 }
 
@@ -101,6 +104,17 @@ quo_simulation_start_lesson (QuoScenario *scenario,
                              gpointer user_data)
 {
   return start ((Simulation){ scenario, until, QUO_ANSWERED_AT_ONCE, TRUE }, done, user_data);
+}
+
+/* As quo_simulation_start_answered(), but also finds the moments, so that playback keeps its
+ * sentence. */
+QuoJob *
+quo_simulation_start_narrated (QuoScenario *scenario,
+                               QuoTime until,
+                               QuoJobDone done,
+                               gpointer user_data)
+{
+  return start ((Simulation){ scenario, until, G_MAXUINT32, .is_narrated = TRUE }, done, user_data);
 }
 
 typedef struct

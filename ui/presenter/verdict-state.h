@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Decides what the one place for sentences says and offers. It tells the current moment during
- * playback. Afterwards it has the headline, what was different before an edit, and a starter's next
+/* Decides what the one place for sentences says and offers. It tells the moment at the
+ * playhead. At the end it has the headline, what was different before an edit, and a starter's next
  * experiment.
  *
  * Signals: "changed"; and "say" (string), with the sentences that are new to a screen reader. */
@@ -22,9 +22,9 @@ typedef struct
 {
   gboolean has_answer;    /* Show Why is open */
   gboolean has_captions;  /* of the scenario, which tell the playback */
-  gboolean has_options;   /* of the protocol, in the sidebar */
-  gboolean folds_options; /* the button Options shows them, instead of a key */
+  gboolean folds_options; /* they are out of sight, and the button Options shows them */
   gboolean has_finger;    /* instead of a mouse */
+  gboolean may_go_on;     /* Play at the end does not replay */
   QuoCanvas *canvas;      /* the main one */
 } QuoBarSurroundings;
 

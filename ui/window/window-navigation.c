@@ -158,6 +158,10 @@ show_back_button (QuoWindow *self)
   gtk_widget_set_visible (self->back_button, origin > 0);
   if (text == NULL)
     return;
+  /* Every other page lies beyond the start page. */
+  gtk_button_set_icon_name (GTK_BUTTON (self->back_button), quo_window_place (self) == QUO_PLACE_START
+                                                              ? "go-next-symbolic"
+                                                              : "go-previous-symbolic");
   gtk_widget_set_tooltip_text (self->back_button, text);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->back_button),
                                   GTK_ACCESSIBLE_PROPERTY_LABEL, text, -1);

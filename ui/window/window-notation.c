@@ -78,6 +78,7 @@ quo_window_on_export_notation (GSimpleAction *action, GVariant *parameter, gpoin
   g_autofree char *name = g_strconcat (stem, quo_notation_suffixes[notation], NULL);
   Request request = { self, quo_notation_ids[notation] };
 
+  quo_player_end_play_on (self->player);
   quo_file_chooser_show (
     quo_file_chooser_new (GTK_WINDOW (self), _ ("Save"), _ ("_Save"), name),
     &self->chooser, on_file_chosen, g_memdup2 (&request, sizeof request), g_free);

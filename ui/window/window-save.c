@@ -138,16 +138,22 @@ suffix_of (QuoDraft *draft)
   return g_strcmp0 (info->text, info->diagram) == 0 ? ".mmd" : ".md";
 }
 
-/* File managers need the suffix to open the file. */
+/* File managers need the whole suffix to open the file, but a chooser keeps only its last part. An
+ * existing file that the user has chosen to replace keeps its name. */
 static GFile *
 with_suffix (GFile *file, const char *suffix)
 {
   g_autofree char *name = g_file_get_basename (file);
   g_autoptr (GFile) folder = g_file_get_parent (file);
   g_autofree char *full = NULL;
+  const char *last_part = strrchr (suffix, '.');
+  gboolean has_last_part = g_str_has_suffix (name, last_part);
 
-  if (g_str_has_suffix (name, strrchr (suffix, '.')) || folder == NULL)
+  if (g_str_has_suffix (name, suffix) || (has_last_part && g_file_query_exists (file, NULL))
+      || folder == NULL)
     return g_object_ref (file);
+  if (has_last_part)
+    name[strlen (name) - strlen (last_part)] = '\0';
   full = g_strconcat (name, suffix, NULL);
   return g_file_get_child (folder, full);
 }
@@ -250,6 +256,7 @@ save_as (QuoWindow *self, QuoIntent *intent)
 {
   g_autofree char *name = suggest_name (intent->draft);
 
+  quo_player_end_play_on (self->player);
   quo_file_chooser_show (quo_window_make_chooser (self, _ ("Save"), _ ("_Save"), name),
                          &self->chooser, on_file_chosen, quo_intent_ref (intent),
                          quo_intent_unref);
@@ -260,6 +267,7 @@ save (QuoWindow *self, QuoIntent *intent)
 {
   GFile *file = quo_draft_file (intent->draft);
 
+  quo_player_end_play_on (self->player);
   /* The unsaved changes are the lesson's, and not those of the run that is being investigated. */
   if (intent->draft == QUO_DRAFT (self->document) && quo_draft_is_modified (intent->draft)
       && quo_document_is_on_plain_detour (self->document))

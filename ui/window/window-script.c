@@ -5,6 +5,7 @@
 
 #include "canvas/menus/thing-menu.h"
 #include "document/addition.h"
+#include "document/onward.h"
 #include "document/script.h"
 #include "document/selected-action.h"
 #include "presenter/menu-edits.h"
@@ -65,10 +66,16 @@ ask (QuoWindow *self, JsonObject *action)
 {
   gboolean lacks_time
     = !json_object_has_member (action, "at") && !json_object_has_member (action, "message");
+  gboolean is_living = quo_document_is_going_on (self->document);
 
-  quo_player_pause (self->player);
+  /* A cluster that lives on only waits for the form. */
+  if (!is_living)
+    quo_player_pause (self->player);
   quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
-  if (!quo_run_page_can_use_sidebar (self->page) || !json_object_has_member (action, "do"))
+  if (is_living && lacks_time)
+    place_at_playhead (self, action);
+  if (is_living || !quo_run_page_can_use_sidebar (self->page)
+      || !json_object_has_member (action, "do"))
     {
       quo_timeline_bar_ask (quo_run_page_transport (self->page), action, -1);
       return;

@@ -293,6 +293,7 @@ quo_window_on_export_steps (GSimpleAction *action, GVariant *parameter, gpointer
   GtkFileChooserNative *chooser
     = quo_file_chooser_new (GTK_WINDOW (self), _ ("Export"), _ ("_Export"), name);
 
+  quo_player_end_play_on (self->player);
   if (name == NULL)
     gtk_file_chooser_set_action (GTK_FILE_CHOOSER (chooser), GTK_FILE_CHOOSER_ACTION_SELECT_FOLDER);
   if (offers_english (self, name == NULL))

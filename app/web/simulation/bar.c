@@ -10,7 +10,6 @@
 #include "scenario/lesson.h"
 
 #include <glib/gi18n-lib.h>
-#include <string.h>
 
 static void
 on_show_me (gpointer screen, GVariant *unused, const char *value)
@@ -37,47 +36,23 @@ const QuoWebAction quo_web_bar_actions[] = {
   { NULL },
 };
 
-/* All of it is bold, except for its trigger. */
+/* A hint that stands alone is the large sentence. */
 static void
-write_headline (QuoWebUpdate *update, const QuoBarText *text)
+write_sentences (QuoWebUpdate *update, const QuoBarContent *content)
 {
-  const char *headline = text->parts[QUO_BAR_HEADLINE];
+  g_auto (QuoBarLines) lines = quo_bar_text_arrange (&content->text);
+  gboolean is_hint = lines.large == NULL && lines.rest == NULL;
 
-  if (text->trigger_end == 0)
-    {
-      quo_web_add_text (update, "sentences", "headline", headline);
-      return;
-    }
-
-  g_autofree char *head = g_strndup (headline, text->trigger_start);
-  g_autofree char *trigger
-    = g_strndup (headline + text->trigger_start, text->trigger_end - text->trigger_start);
-
-  quo_web_add_text (update, "sentences", "headline", head);
-  quo_web_add_text (update, "sentences", "trigger", trigger);
-  quo_web_add_text (update, "sentences", "headline rest", headline + text->trigger_end);
-}
-
-static void
-write_sentences (QuoWebUpdate *update, const QuoBarText *text)
-{
-  static const char *const looks[QUO_N_BAR_PARTS] = { [QUO_BAR_REMARKS] = "remarks",
-                                                      [QUO_BAR_LUCK] = "luck",
-                                                      [QUO_BAR_MOMENT] = "moment",
-                                                      [QUO_BAR_CONTRAST] = "contrast",
-                                                      [QUO_BAR_SUGGESTION] = "suggestion" };
-
-  for (QuoBarPart part = 0; part < QUO_N_BAR_PARTS; part++)
-    {
-      if (text->parts[part] == NULL)
-        continue;
-      if (part == QUO_BAR_SUGGESTION)
-        quo_web_add_text (update, "sentences", "lead", _ ("Try this:"));
-      if (part == QUO_BAR_HEADLINE)
-        write_headline (update, text);
-      else
-        quo_web_add_text (update, "sentences", looks[part], text->parts[part]);
-    }
+  if (lines.large != NULL)
+    quo_web_add_text (update, "sentences", content->has_headline ? "large verdict" : "large moment",
+                      lines.large);
+  if (lines.rest != NULL)
+    quo_web_add_text (update, "sentences", "rest", lines.rest);
+  if (lines.suggestion == NULL)
+    return;
+  quo_web_add_text (update, "sentences", is_hint ? "large lead" : "lead", _ ("Try this:"));
+  quo_web_add_text (update, "sentences", is_hint ? "large suggestion" : "suggestion",
+                    lines.suggestion);
 }
 
 static void
@@ -149,7 +124,7 @@ quo_web_bar_write (QuoWebRun *self)
     quo_web_set_part (update, "tone", quo_json_new_string (content->tone));
   if (content->sign != NULL)
     quo_web_add_text (update, "sign", "sign", content->sign);
-  write_sentences (update, &content->text);
+  write_sentences (update, content);
   if (content->has_headline)
     write_remedy (self);
   write_chain (update, content);

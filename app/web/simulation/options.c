@@ -137,8 +137,8 @@ quo_web_options_are_shown (QuoWebRun *self)
 void
 quo_web_options_inform_bar (QuoWebRun *self)
 {
-  const QuoBarSurroundings around = { .has_options = quo_web_options_are_shown (self),
-                                      .folds_options = TRUE,
+  const QuoBarSurroundings around = { .folds_options = !quo_web_options_are_shown (self),
+                                      .may_go_on = !self->is_play,
                                       .has_finger = self->stage->has_finger,
                                       .canvas = quo_web_run_canvas (self, 0) };
 

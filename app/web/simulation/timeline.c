@@ -9,6 +9,7 @@
 #include "diagram/shared/axis/axis.h"
 #include "diagram/shared/axis/playhead.h"
 #include "document/fit.h"
+#include "document/onward.h"
 #include "page-limits.h"
 #include "presenter/playback-text.h"
 #include "run/index.h"
@@ -100,16 +101,38 @@ quo_web_timeline_advance (gpointer screen, gint64 now_us)
       quo_web_refuse_events (&error);
       quo_web_notify (self->stage, error->message, TRUE);
     }
-  quo_player_frame (self->player, now_us);
+  if (!quo_canvas_holds_time (quo_web_run_canvas (self, 0))
+      && !quo_canvas_holds_time (quo_web_run_canvas (self, 1)))
+    quo_player_frame (self->player, now_us);
   return quo_player_is_playing (self->player);
 }
 
 static void
 on_play (gpointer screen, GVariant *unused, const char *value)
 {
-  QuoPlayer *player = ((QuoWebRun *) screen)->player;
+  QuoWebRun *self = screen;
 
-  (quo_player_is_playing (player) ? quo_player_pause : quo_player_play) (player);
+  quo_player_set_animated (self->player, self->stage->animates);
+  if (quo_player_is_playing (self->player))
+    quo_player_pause (self->player);
+  else
+    (self->is_play ? quo_player_play : quo_player_play_on) (self->player);
+}
+
+static void
+on_replay (gpointer screen, GVariant *unused, const char *value)
+{
+  QuoWebRun *self = screen;
+
+  quo_player_set_animated (self->player, self->stage->animates);
+  quo_player_replay (self->player);
+}
+
+static gboolean
+may_step_on (QuoWebRun *self)
+{
+  return !self->is_play && quo_document_can_go_on (self->document)
+         && quo_document_time (self->document) >= quo_document_timeline_end (self->document);
 }
 
 static void
@@ -134,6 +157,8 @@ on_step (gpointer screen, GVariant *target, const char *unused)
   quo_player_pause (self->player);
   if (quo_view_is_stepping (view))
     quo_playhead_move (self->document, direction);
+  else if (direction > 0 && may_step_on (self))
+    quo_document_step_on (self->document);
   else
     quo_document_step (self->document, direction, MIN (view->content.lowest, QUO_LEVEL_CONTEXT),
                        view->content.focus);
@@ -171,15 +196,11 @@ on_end (gpointer screen, GVariant *unused, const char *value)
 }
 
 const QuoWebAction quo_web_timeline_actions[] = {
-  { "time.play", NULL, on_play },
-  { "time.speed", NULL, on_speed },
-  { "time.step", "i", on_step },
-  { "time.slide", NULL, on_slide },
-  { "win.pause", NULL, on_pause },
-  { "win.seek", "x", on_seek },
-  { "win.start-of-time", NULL, on_start },
-  { "win.end-of-time", NULL, on_end },
-  { NULL },
+  { "time.play", NULL, on_play },      { "time.replay", NULL, on_replay },
+  { "time.speed", NULL, on_speed },    { "time.step", "i", on_step },
+  { "time.slide", NULL, on_slide },    { "win.pause", NULL, on_pause },
+  { "win.seek", "x", on_seek },        { "win.start-of-time", NULL, on_start },
+  { "win.end-of-time", NULL, on_end }, { NULL },
 };
 
 /* Controls */
@@ -232,7 +253,7 @@ add_symbol (QuoWebRun *self, const char *id, const char *look, const char *label
   quo_json_add_text (button, "tip", label);
 }
 
-/* A phone has no room beside the timeline, so two of its controls are among the options. */
+/* A phone has no room beside the timeline, so three of its controls are among the options. */
 void
 quo_web_timeline_write (QuoWebRun *self)
 {
@@ -243,6 +264,8 @@ quo_web_timeline_write (QuoWebRun *self)
   g_autofree char *clock = quo_clock_text_running (quo_document_run (self->document), time, FALSE);
 
   self->reach = MAX (self->reach, time);
+  if (!is_phone)
+    add_symbol (self, "time.replay", "symbol replay", _ ("Play from the Start"));
   add_symbol (self, "time.step(-1)", "symbol previous", _ ("Step Back"));
   add_symbol (self, "time.play", is_playing ? "symbol pause" : "symbol play",
               is_playing ? C_ ("animation", "Pause") : C_ ("animation", "Play"));
@@ -251,6 +274,8 @@ quo_web_timeline_write (QuoWebRun *self)
   quo_web_add_text (self->stage->update, "clock", "reading", clock);
   if (is_phone && !quo_web_options_are_shown (self))
     return;
+  if (is_phone)
+    quo_web_add_button (self->stage->update, region, "time.replay", _ ("Play from the Start"));
   write_speed (self, region);
   quo_web_add_button (self->stage->update, region, "win.ask('{}')", _ ("Add Action"));
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-canvas_test_deps = [canvas_dep, math_dep, test_common]
+canvas_test_deps = [presenter_dep, math_dep, test_common]
 canvas_fixture_lib = static_library (
   'test-canvas-fixture',
   'fixture.c',
@@ -7,7 +7,7 @@ canvas_fixture_lib = static_library (
   dependencies: canvas_test_deps,
 )
 
-foreach name : ['add', 'drag', 'graph', 'random-input', 'requests', 'stroke']
+foreach name : ['add', 'drag', 'graph', 'onward', 'random-input', 'requests', 'stroke']
   test (
     name,
     executable (

@@ -30,7 +30,7 @@ make_two_changes (Fixture *fixture, const char *node)
   guint n_actions = quo_scenario_n_actions (scenario), n_nodes = quo_scenario_n_nodes (scenario);
 
   if (!gtk_widget_get_mapped (scenario_panel_of (fixture)))
-    hands_press (fixture->window, "Escape");
+    hands_press (fixture->window, "F4");
 
   GtkWidget *nodes = gtk_widget_get_ancestor (hands_find (scenario_panel_of (fixture), "Nodes and"),
                                               QUO_TYPE_SIDEBAR_SECTION);

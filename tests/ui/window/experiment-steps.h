@@ -284,6 +284,22 @@ append_to_lane (Fixture *fixture, InputDevice device, const char *name, const ch
   click_item (fixture, main_view (fixture), item);
 }
 
+/* Without the sidebar, an action with fields is a form first. @value may be NULL. */
+static inline void
+add_drafted_action (Fixture *fixture, const char *value)
+{
+  g_autoptr (QuoScenario) before = quo_scenario_ref (quo_document_scenario (fixture->document));
+  g_autofree char *typing
+    = value != NULL ? g_strdup_printf ("key ctrl+a type --delay 0 -- '%s'", value) : NULL;
+
+  wait_until (find_named (fixture->window, "at") != NULL);
+  hands_rest (fixture->window);
+  if (typing != NULL)
+    hands_send (fixture->window, typing);
+  hands_send (fixture->window, "key Return");
+  wait_until (quo_document_scenario (fixture->document) != before);
+}
+
 static inline QuoTime
 action_time (Fixture *fixture, int nth)
 {

@@ -155,6 +155,13 @@ set_up_as_user (Fixture *fixture, gconstpointer data)
 }
 
 static inline void
+set_up_with_sidebar (Fixture *fixture, gconstpointer data)
+{
+  set_up_as_user (fixture, data);
+  g_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", TRUE);
+}
+
+static inline void
 tear_down_as_user (Fixture *fixture, gconstpointer data)
 {
   tear_down (fixture, data);
@@ -301,6 +308,18 @@ shows (gpointer root, const char *text)
   return GTK_IS_LABEL (root) && strstr (gtk_label_get_text (root), text) != NULL;
 }
 
+/* The bar sets one sentence apart, so each sentence of @text is looked for alone. */
+static inline gboolean
+shows_sentences (gpointer root, const char *text)
+{
+  g_auto (GStrv) sentences = g_regex_split_simple ("(?<=\\.) ", text, 0, 0);
+
+  for (guint i = 0; sentences[i] != NULL; i++)
+    if (!shows (root, sentences[i]))
+      return FALSE;
+  return TRUE;
+}
+
 /* Like shows (), but it also looks into closed popovers and sections. */
 static inline gboolean
 shows_anywhere (gpointer root, const char *text)
@@ -391,6 +410,8 @@ typedef struct
 #define FULL_ONLY (1U << 0)
 /* Gives a claim the window of set_up_as_user (). Every new claim has this flag. */
 #define AS_USER (1U << 1)
+/* The same window, for a user who has opened the sidebar before. */
+#define WITH_SIDEBAR (AS_USER | 1U << 2)
 
 /* Test programs run in parallel, and must not see each other's recent files and journals. */
 static inline void
@@ -435,7 +456,10 @@ run_claims (int argc, char **argv, const char *folder, const Claim *claims,
       if ((claims[i].flags & FULL_ONLY) && !sample_is_full ())
         continue;
       if (claims[i].flags & AS_USER)
-        g_test_add (path, Fixture, NULL, set_up_as_user, claims[i].test, tear_down_as_user);
+        g_test_add (path, Fixture, NULL,
+                    (claims[i].flags & WITH_SIDEBAR) == WITH_SIDEBAR ? set_up_with_sidebar
+                                                                     : set_up_as_user,
+                    claims[i].test, tear_down_as_user);
       else
         g_test_add (path, Fixture, NULL, set_up, claims[i].test, tear_down);
     }

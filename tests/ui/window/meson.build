@@ -122,6 +122,7 @@ if gtk_x11_dep.found ()
     'layouts',
     'learn',
     'live-figure',
+    'living',
     'long-drag',
     'main-journeys',
     'menus',

@@ -132,7 +132,7 @@ check_chain (Fixture *fixture, const StarterExperiment *done, InputDevice device
   const QuoRunChange *change = quo_edit_review_ending (quo_run_page_review (fixture->window->page));
 
   g_test_message ("%s", read_sentence (fixture));
-  g_assert_true (change->contrast == NULL || shows (bar, change->contrast));
+  g_assert_true (change->contrast == NULL || shows_sentences (bar, change->contrast));
   g_assert_true (device == KEYBOARD || !shows (bar, "The outcome is the same."));
   g_assert_true (done->ending == NULL || shows (bar, done->ending));
   g_assert_true (device == KEYBOARD || done->ending != NULL || shows (bar, "Before:"));

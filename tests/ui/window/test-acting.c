@@ -173,10 +173,10 @@ static void
 edit_caption_edits_what_was_clicked (Fixture *fixture, gconstpointer data)
 {
   open_at_end (fixture, "Sequence diagram");
-  edit_caption_at (fixture, locate_message (fixture, "C", "P1", 0), "asks for votes", "Asking");
-  edit_caption_at (fixture, locate_message (fixture, "C", "P2", 0), "Asking", "Polling");
+  edit_caption_at (fixture, locate_message (fixture, "C", "P1", 0), "votes YES", "Voting");
+  edit_caption_at (fixture, locate_message (fixture, "C", "P2", 0), "Voting", "Agreeing");
   edit_caption_at (fixture, locate_message (fixture, "alice", "C", 0), "alice begins", "Begun");
-  edit_caption_at (fixture, locate_on_lane (fixture, "P2", 35 * MS), "Polling", "Waiting");
+  edit_caption_at (fixture, locate_on_lane (fixture, "P2", 35 * MS), "asks for votes", "Waiting");
   edit_caption_at (fixture, locate_message (fixture, "C", "P1", 65 * MS), "P1 commits", "Done");
 }
 
@@ -265,15 +265,16 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "a-click-that-pauses-acts-at-the-clock", a_click_that_pauses_acts_at_the_clock, AS_USER },
+    { "a-click-that-pauses-acts-at-the-clock", a_click_that_pauses_acts_at_the_clock,
+      WITH_SIDEBAR },
     { "a-write-plays-once-its-value-is-accepted", a_write_plays_once_its_value_is_accepted,
-      AS_USER },
-    { "enter-leaves-an-older-action-paused", enter_leaves_an_older_action_paused, AS_USER },
+      WITH_SIDEBAR },
+    { "enter-leaves-an-older-action-paused", enter_leaves_an_older_action_paused, WITH_SIDEBAR },
     { "the-sidebar-yields-to-the-menu-of-a-lane", the_sidebar_yields_to_the_menu_of_a_lane,
-      AS_USER },
+      WITH_SIDEBAR },
     { "edit-caption-edits-what-was-clicked", edit_caption_edits_what_was_clicked, AS_USER },
-    { "a-write-reaches-an-isolated-leader", a_write_reaches_an_isolated_leader, AS_USER },
-    { "a-changed-receiver-is-reached", a_changed_receiver_is_reached, AS_USER },
+    { "a-write-reaches-an-isolated-leader", a_write_reaches_an_isolated_leader, WITH_SIDEBAR },
+    { "a-changed-receiver-is-reached", a_changed_receiver_is_reached, WITH_SIDEBAR },
     { "a-drafted-write-reaches-its-node", a_drafted_write_reaches_its_node, AS_USER },
   };
 

@@ -69,9 +69,12 @@ assert_agrees (GtkWidget *bar, const char *json)
   g_autofree char *headline = g_strjoinv (" ", lines);
   g_auto (GStrv) isolated = g_regex_split_simple ("[\\x{2068}\\x{2069}]", title_of (bar), 0, 0);
   g_autofree char *text = g_strjoinv ("", isolated);
-  g_autofree char *title = g_strndup (text, strlen (headline));
+  g_auto (GStrv) sentences = g_strsplit (headline, ". ", 0);
 
-  g_assert_cmpstr (title, ==, headline);
+  /* The bar begins with the most important sentence. */
+  for (guint i = 0; sentences[i] != NULL; i++)
+    if (strstr (text, sentences[i]) == NULL)
+      g_error ("“%s” lacks “%s”", text, sentences[i]);
   if (!shows (bar, "Depends on an assumption") && !shows (bar, "The pass depends")
       && !shows (bar, "Harm in"))
     g_assert_cmpint (gtk_widget_has_css_class (bar, "holds"), ==, has_passed);
@@ -243,6 +246,7 @@ a_new_commit_shows_messages_in_flight (Fixture *fixture, gconstpointer data)
   guint n_moving[2] = { 0, 0 }, n_paused = 0, n_frames = 0;
 
   open_new (fixture, "one-site.quorate.json", "two-phase-commit");
+  quo_player_set_animated (quo_window_player (fixture->window), TRUE);
   do_action (fixture, "win.play");
   for (gint64 frame = 1; frame - n_paused <= 400; frame++)
     {

@@ -67,10 +67,10 @@ the_list_names_command (Fixture *fixture, gconstpointer data)
 static void
 tooltips_name_command (Fixture *fixture, gconstpointer data)
 {
-  GtkWidget *undo = find_button (GTK_WIDGET (fixture->window), "Undo");
+  GtkWidget *button = find_button (GTK_WIDGET (fixture->window), "Present");
 
-  gtk_widget_set_tooltip_text (undo, "Undo “write Ctrl+C” (Ctrl+Z)");
-  g_assert_cmpstr (gtk_widget_get_tooltip_text (undo), ==, "Undo “write Ctrl+C” (Cmd+Z)");
+  gtk_widget_set_tooltip_text (button, "Undo “write Ctrl+C” (Ctrl+Z)");
+  g_assert_cmpstr (gtk_widget_get_tooltip_text (button), ==, "Undo “write Ctrl+C” (Cmd+Z)");
 }
 
 int

@@ -181,7 +181,8 @@ a_node_prefers_a_free_client (Fixture *fixture, gconstpointer data)
       quo_document_set_time (fixture->document, time);
       quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 0));
       hands_press (fixture->window, "a");
-      type_and_enter (fixture, view, "");
+      hands_click (hands_find (view, "Send a Write"));
+      wait_for_edit (fixture);
       message_at (fixture, 3 + i, 0, time);
       starter_check_edits (fixture, 1);
     }

@@ -210,6 +210,8 @@ the_verdict_follows_on_a_steady_picture (Fixture *fixture, gconstpointer data)
   int height = gtk_widget_get_height (GTK_WIDGET (view));
   g_autoptr (QuoKeptRuns) kept = quo_kept_runs_of (fixture->document);
 
+  /* Only the past can be grabbed while the run plays. */
+  quo_document_set_time (fixture->document, quo_document_timeline_end (fixture->document) - MS);
   quo_player_set_speed (quo_window_player (fixture->window), QUO_SPEED_MIN);
   quo_player_play (quo_window_player (fixture->window));
   pull (fixture, view, head, reply);

@@ -79,7 +79,7 @@ a_heal_plays_the_step_down (Fixture *fixture, gconstpointer data)
 
   transcript_check (PROGRAM, "healed-leader", "contrast", contrast);
   assert_mentions (contrast, "Before", "A", "leader", "1");
-  g_assert_true (shows (fixture->window, contrast));
+  g_assert_true (shows_sentences (fixture->window, contrast));
   g_assert_true (
     g_str_has_suffix (g_object_get_data (G_OBJECT (main_view (fixture)), "quo-said"), contrast));
 }
@@ -130,7 +130,8 @@ only_play_fades_the_roles_over_time (Fixture *fixture, gconstpointer data)
   wait_until (is_playing (fixture));
   g_assert_false (veils_roles (fixture));
   pause_at_end (fixture);
-  hands_press (fixture->window, "space");
+  do_action (fixture, "win.replay");
+  hands_rest (fixture->window);
   g_assert_true (veils_roles (fixture));
 }
 
@@ -145,7 +146,7 @@ any_input_interrupts_and_has_its_effect (Fixture *fixture, gconstpointer data)
   hands_press (fixture->window, "F12");
   g_assert_false (is_playing (fixture));
   g_assert_true (shows (fixture->window, "Add at "));
-  g_assert_true (shows (fixture->window, "Before: A has been leader since"));
+  g_assert_false (shows (fixture->window, "Before:"));
   hands_press (fixture->window, "space");
   hands_press (fixture->window, "space");
   g_assert_false (is_playing (fixture));
@@ -340,6 +341,7 @@ present_omits_an_earlier_ending (Fixture *fixture, gconstpointer data)
   hands_rest (fixture->window);
   g_assert_false (shows (fixture->window->presentation, "Before:"));
   do_action (fixture, "win.present");
+  pause_at_end (fixture);
   wait_until (shows (fixture->window, "Before: P1 and P2"));
 }
 
@@ -381,13 +383,14 @@ main (int argc, char **argv)
     { "a-heal-plays-the-step-down", a_heal_plays_the_step_down, AS_USER },
     { "a-reason-is-in-the-bar-or-in-the-diagram", a_reason_is_in_the_bar_or_in_the_diagram,
       AS_USER },
-    { "only-play-fades-the-roles-over-time", only_play_fades_the_roles_over_time, AS_USER },
+    { "only-play-fades-the-roles-over-time", only_play_fades_the_roles_over_time, WITH_SIDEBAR },
     { "an-edit-follows-what-is-shown", an_edit_follows_what_is_shown, AS_USER },
-    { "any-input-interrupts-and-has-its-effect", any_input_interrupts_and_has_its_effect, AS_USER },
+    { "any-input-interrupts-and-has-its-effect", any_input_interrupts_and_has_its_effect,
+      WITH_SIDEBAR },
     { "playback-does-not-change-what-an-author-builds",
       playback_does_not_change_what_an_author_builds, AS_USER },
     { "a-quick-series-is-one-edit", a_quick_series_is_one_edit, AS_USER },
-    { "some-edits-are-not-played", some_edits_are_not_played, AS_USER },
+    { "some-edits-are-not-played", some_edits_are_not_played, WITH_SIDEBAR },
     { "present-leaves-the-ending-to-the-window", present_leaves_the_ending_to_the_window, AS_USER },
     { "present-omits-an-earlier-ending", present_omits_an_earlier_ending, AS_USER },
     { "a-chain-leads-to-its-lesson", a_chain_leads_to_its_lesson, AS_USER },

@@ -37,6 +37,7 @@ a_write_begins_a_commit (Fixture *fixture, gconstpointer data)
   open_empty_page (fixture, "Sequence diagram", "Click a client’s +, and choose Send a Write.");
   assert_views (fixture, "sequence", NULL);
   append_to_lane (fixture, POINTER, "alice", "Send a Write");
+  add_drafted_action (fixture, NULL);
   check_first_action (fixture, "T1 committed");
 }
 
@@ -72,6 +73,7 @@ an_update_spreads (Fixture *fixture, gconstpointer data)
   open_empty_page (fixture, "Gossip spread", "Right-click a node, and choose Update");
   assert_views (fixture, "network", "spread");
   act_on_node (fixture, POINTER, "A", "Update", NULL);
+  add_drafted_action (fixture, NULL);
   check_first_action (fixture, "reached all 4 nodes");
 }
 

@@ -163,7 +163,7 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "a-drawn-message-is-one-plain-action", a_drawn_message_is_one_plain_action, AS_USER },
     { "a-fault-lands-between-simultaneous-messages", a_fault_lands_between_simultaneous_messages,
-      AS_USER },
+      WITH_SIDEBAR },
     { "a-message-offers-to-crash-after-it", a_message_offers_to_crash_after_it, AS_USER },
   };
 

@@ -233,7 +233,7 @@ update_far_side (Fixture *fixture, InputDevice device)
       walk_to_participant (fixture, "L");
       choose_by_keys (fixture, "Menu", "Update");
     }
-  hands_send (fixture->window, "key ctrl+a type --delay 0 -- 'bye\r'");
+  add_drafted_action (fixture, "bye");
 }
 
 static void
@@ -299,10 +299,10 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "sequence-shows-its-outcomes", sequence_journey },
-    { "raft-shows-its-outcomes", raft_journey },
-    { "vector-clocks-shows-its-outcomes", vector_clocks_journey },
-    { "gossip-shows-its-outcomes", gossip_journey },
+    { "sequence-shows-its-outcomes", sequence_journey, AS_USER },
+    { "raft-shows-its-outcomes", raft_journey, AS_USER },
+    { "vector-clocks-shows-its-outcomes", vector_clocks_journey, AS_USER },
+    { "gossip-shows-its-outcomes", gossip_journey, AS_USER },
     { "leaving-asks-only-after-own-edits", leaving_asks_only_after_own_edits, AS_USER },
   };
 

@@ -187,11 +187,12 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "keys-work-after-the-menu-of-a-button", keys_work_after_the_menu_of_a_button, AS_USER },
-    { "keys-work-after-a-menu-that-keys-opened", keys_work_after_a_menu_that_keys_opened, AS_USER },
+    { "keys-work-after-the-menu-of-a-button", keys_work_after_the_menu_of_a_button, WITH_SIDEBAR },
+    { "keys-work-after-a-menu-that-keys-opened", keys_work_after_a_menu_that_keys_opened,
+      WITH_SIDEBAR },
     { "keys-work-after-a-context-menu", keys_work_after_a_context_menu, AS_USER },
-    { "keys-work-after-the-menu-of-a-panel", keys_work_after_the_menu_of_a_panel, AS_USER },
-    { "typing-goes-on-after-a-menu", typing_goes_on_after_a_menu, AS_USER },
+    { "keys-work-after-the-menu-of-a-panel", keys_work_after_the_menu_of_a_panel, WITH_SIDEBAR },
+    { "typing-goes-on-after-a-menu", typing_goes_on_after_a_menu, WITH_SIDEBAR },
   };
 
   return run_journeys (argc, argv, "/ui/window/menus/", claims, G_N_ELEMENTS (claims));

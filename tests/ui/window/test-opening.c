@@ -162,9 +162,9 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "stored-views-become-a-main-diagram", stored_views_become_a_main_diagram, AS_USER },
     { "a-file-plays-on-a-fitted-timeline", a_file_plays_on_a_fitted_timeline, AS_USER },
-    { "algorithm-goes-to-its-step-and-back", algorithm_goes_to_its_step_and_back, AS_USER },
+    { "algorithm-goes-to-its-step-and-back", algorithm_goes_to_its_step_and_back, WITH_SIDEBAR },
     { "algorithm-opens-on-a-rule-of-the-protocol", algorithm_opens_on_a_rule_of_the_protocol,
-      AS_USER },
+      WITH_SIDEBAR },
     { "help-me-choose-leads-to-the-other-advice", help_me_choose_leads_to_the_other_advice,
       AS_USER },
     { "about-has-no-placeholder", about_has_no_placeholder, AS_USER },

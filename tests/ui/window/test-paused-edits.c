@@ -145,7 +145,7 @@ edits_are_calm (guint seed, const char *json)
   g_autoptr (GRand) dice = g_rand_new_with_seed (seed);
   Fixture fixture = { NULL };
 
-  set_up_as_user (&fixture, NULL);
+  set_up_with_sidebar (&fixture, NULL);
   g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
 
   g_autoptr (GFile) file = write_file (&fixture, "generated.quorate.json", json);

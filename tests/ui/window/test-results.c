@@ -124,6 +124,7 @@ static void
 a_run_without_operations_claims_no_model (Fixture *fixture, gconstpointer data)
 {
   open_text (fixture, "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": 3, \"until\": \"1s\"}");
+  do_action (fixture, "win.end-of-time");
 
   g_assert_true (gtk_widget_has_css_class (bar, "holds"));
   g_assert_false (shows (fixture->window, "Linearizability"));

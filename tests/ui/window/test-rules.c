@@ -602,8 +602,9 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "algorithm-opens-where-the-leader-steps-down", algorithm_opens_where_the_leader_steps_down,
-      AS_USER },
-    { "both-panes-explain-the-selected-event", both_panes_explain_the_selected_event, AS_USER },
+      WITH_SIDEBAR },
+    { "both-panes-explain-the-selected-event", both_panes_explain_the_selected_event,
+      WITH_SIDEBAR },
     { "every-pane-shows-the-step", every_pane_shows_the_step, FULL_ONLY },
     { "the-search-is-for-one-rule", the_search_is_for_one_rule, FULL_ONLY },
     { "an-unreachable-state-has-a-warning", an_unreachable_state_has_a_warning, FULL_ONLY },

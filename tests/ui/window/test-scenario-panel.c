@@ -660,7 +660,7 @@ main (int argc, char **argv)
     { "rounding-changes-no-stored-value", rounding_changes_no_stored_value },
     { "the-starters-read-plainly", the_starters_read_plainly },
     { "every-value-works-or-is-refused", every_value_works_or_is_refused },
-    { "the-json-shrinks-under-the-pointer", the_json_shrinks_under_the_pointer, AS_USER },
+    { "the-json-shrinks-under-the-pointer", the_json_shrinks_under_the_pointer, WITH_SIDEBAR },
   };
 
   return run_journeys (argc, argv, "/ui/window/scenario-panel/", claims, G_N_ELEMENTS (claims));

@@ -174,7 +174,7 @@ on_change (GDBusConnection *bus, const char *sender, const char *path,
       g_free (reader->description);
       reader->description = g_variant_dup_string (value, NULL);
     }
-  if (is_description)
+  if (is_description && *g_variant_get_string (value, NULL) != '\0')
     {
       g_free (reader->said);
       reader->said = g_variant_dup_string (value, NULL);
@@ -694,6 +694,7 @@ drop_downs_name_their_choice (Reader *reader, gconstpointer program)
   gint64 end = g_get_monotonic_time () + 30 * G_USEC_PER_SEC;
 
   act (reader, "open-starter", g_variant_new_string ("two-phase-commit"));
+  act (reader, "sidebar", NULL);
   while (!has_button (reader, "Variant: Basic") && g_get_monotonic_time () < end)
     g_usleep (20000);
   g_assert_true (has_button (reader, "Protocol: Two-phase commit"));

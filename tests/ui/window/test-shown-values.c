@@ -272,13 +272,14 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "a-command-gets-no-latency-by-default", a_command_gets_no_latency_by_default, AS_USER },
-    { "quorum-fields-show-the-values-in-effect", quorum_fields_show_the_values_in_effect, AS_USER },
+    { "a-command-gets-no-latency-by-default", a_command_gets_no_latency_by_default, WITH_SIDEBAR },
+    { "quorum-fields-show-the-values-in-effect", quorum_fields_show_the_values_in_effect,
+      WITH_SIDEBAR },
     { "a-card-opens-the-view-that-it-shows", a_card_opens_the_view_that_it_shows, AS_USER },
     { "every-card-opens-the-view-that-it-shows", every_card_opens_the_view_that_it_shows, AS_USER },
     { "no-card-has-a-playhead", no_card_has_a_playhead, AS_USER },
     { "a-node-leads-with-crash-isolate-and-write", a_node_leads_with_crash_isolate_and_write,
-      AS_USER },
+      WITH_SIDEBAR },
     { "a-dialog-has-an-edge-without-its-shadow", a_dialog_has_an_edge_without_its_shadow, AS_USER },
   };
 

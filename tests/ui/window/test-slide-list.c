@@ -18,11 +18,12 @@ enum
   FORMAT_SVG
 };
 
-/* Raft's starter has six steps. */
+/* Raft's starter has seven steps. */
 enum
 {
   ELECTION,
   VICTORY,
+  REPLICATION,
   WRITE,
   APPLY,
   READ,
@@ -252,9 +253,9 @@ a_row_shows_its_slide (Fixture *fixture, gconstpointer data)
 
   GtkWidget *dialog = open_slides (fixture);
 
-  assert_numbers (dialog, "123456");
+  assert_numbers (dialog, "1234567");
   hands_click (check_box_of (dialog, VICTORY));
-  assert_numbers (dialog, "1-2345");
+  assert_numbers (dialog, "1-23456");
   hands_click (row_of (dialog, ELECTION));
   for (int row = 0; row < N_STEPS; row++)
     {
@@ -311,11 +312,11 @@ a_time_range_renumbers_the_steps (Fixture *fixture, gconstpointer data)
   GtkWidget *dialog = open_slides (fixture);
 
   hands_click (hands_find (dialog, "Verdict"));
-  assert_numbers (dialog, "12345-");
+  assert_numbers (dialog, "123456-");
   hands_click (hands_find (dialog, "Narration"));
   hands_click (control (dialog, "from"));
   type_text (dialog, "290ms");
-  assert_numbers (dialog, "--123-");
+  assert_numbers (dialog, "--1234-");
   close_dialog (fixture, dialog);
 }
 
@@ -341,14 +342,14 @@ changes_reach_the_file_and_the_export (Fixture *fixture, gconstpointer data)
   open_paused (fixture, fixture->file);
   open_paused (fixture, file);
   dialog = open_slides (fixture);
-  assert_numbers (dialog, "12-345");
+  assert_numbers (dialog, "123-456");
   g_assert_true (shows (row_of (dialog, VICTORY), "Your caption"));
   g_assert_false (shows (row_of (dialog, ELECTION), "Your caption"));
   export_files (fixture, dialog, FORMAT_SVG);
   g_assert_cmpuint (find_exported (fixture, "A starts an election"), ==, 1);
   g_assert_cmpuint (find_exported (fixture, ">Hurrah<"), ==, 2);
   g_assert_cmpuint (find_exported (fixture, "knows that a majority"), ==, 0);
-  g_assert_cmpuint (find_exported (fixture, ">Finis<"), ==, 5);
+  g_assert_cmpuint (find_exported (fixture, ">Finis<"), ==, 6);
 }
 
 static void
@@ -377,7 +378,7 @@ rewording_is_applied_or_abandoned (Fixture *fixture, gconstpointer data)
   begin_rewording (dialog, READ);
   type_text (dialog, "Kept");
   hands_click (check_box_of (dialog, ELECTION));
-  assert_numbers (dialog, "-12345");
+  assert_numbers (dialog, "-123456");
   g_assert_true (shows (row_of (dialog, READ), "Kept"));
 
   /* So does closing the dialog. */
@@ -441,9 +442,9 @@ each_change_is_undone_and_redone (Fixture *fixture, gconstpointer data)
   reword (dialog, ELECTION, "First");
   hands_press (dialog, "Tab");
   hands_press (dialog, "space");
-  assert_numbers (dialog, "-12345");
+  assert_numbers (dialog, "-123456");
   hands_click (undo);
-  assert_numbers (dialog, "123456");
+  assert_numbers (dialog, "1234567");
   g_assert_true (shows (row_of (dialog, ELECTION), "First"));
   for (guint i = 0; i < 2; i++)
     hands_press (dialog, "ctrl+z");
@@ -452,7 +453,7 @@ each_change_is_undone_and_redone (Fixture *fixture, gconstpointer data)
   g_assert_cmpstr (quo_scenario_title (quo_document_scenario (fixture->document)), ==, "Earlier");
   hands_click (redo);
   hands_press (dialog, "ctrl+shift+z");
-  assert_numbers (dialog, "-12345");
+  assert_numbers (dialog, "-123456");
   g_assert_true (shows (row_of (dialog, ELECTION), "First"));
   g_assert_false (gtk_widget_get_sensitive (redo));
   close_dialog (fixture, dialog);

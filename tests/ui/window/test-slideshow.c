@@ -238,9 +238,13 @@ present_stops_at_a_fault (Fixture *fixture, gconstpointer data)
   g_assert_true (slide_has (fixture, "A crashes") && slide_has (fixture, "3/"));
   g_assert_false (quo_player_is_playing (quo_window_player (fixture->window)));
   g_assert_false (shows (fixture->window->presentation, "A crashes"));
+
+  QuoTime crashed = quo_document_time (fixture->document);
+
   /* The fault has not undone what the class has seen. */
   press_for (fixture, "Left", "A becomes leader");
   press_for (fixture, "space", "A crashes");
+  wait_until (quo_document_time (fixture->document) == crashed);
   click_node (fixture, "A");
   wait_until (slide_has (fixture, "A restarts") && slide_has (fixture, "4/"));
 }

@@ -88,7 +88,7 @@ assert_is_too_late (Fixture *fixture, const char *scenario)
   const QuoRunChange *change = quo_edit_review_ending (quo_run_page_review (fixture->window->page));
 
   g_assert_true (change->is_too_late);
-  g_assert_true (shows (verdict_bar (fixture), change->contrast));
+  g_assert_true (shows (verdict_bar (fixture), "Press Play to go on"));
   transcript_check (PROGRAM, scenario, "late fault", change->contrast);
   assert_mentions (change->contrast, "same");
 }
@@ -159,7 +159,7 @@ a_pause_gives_the_reason_of_its_step (Fixture *fixture, gconstpointer data)
   PangoLayout *layout = gtk_label_get_layout (sentence_label (fixture));
 
   g_assert_false (pango_layout_is_ellipsized (layout));
-  g_assert_cmpint (pango_layout_get_line_count (layout), ==, 2);
+  g_assert_cmpint (pango_layout_get_line_count (layout), ==, 3);
 }
 
 static double
@@ -182,6 +182,7 @@ a_node_travels_while_the_others_keep_their_seats (Fixture *fixture, gconstpointe
 
   open_card (fixture, RAFT);
   quo_document_set_time (fixture->document, 160 * QUO_MILLISECOND);
+  quo_player_set_animated (quo_window_player (fixture->window), TRUE);
   quo_player_play (quo_window_player (fixture->window));
 
   double a = locate_node (fixture, 0), b = locate_node (fixture, 1);

@@ -151,7 +151,7 @@ watch_edit (Fixture *fixture)
 }
 
 static void
-only_play_and_steps_fade (Fixture *fixture, gconstpointer data)
+steps_fade_the_future_and_play_hides_it (Fixture *fixture, gconstpointer data)
 {
   static const char *const views[] = { "space-time", "sequence", "figure" };
 
@@ -172,7 +172,9 @@ only_play_and_steps_fade (Fixture *fixture, gconstpointer data)
       g_assert_true (has_veil (fixture));
       hands_send (fixture->window, "key space");
       wait_until (quo_document_time (fixture->document) > 30 * MS);
-      g_assert_true (has_veil (fixture));
+      g_assert_false (has_veil (fixture));
+      g_assert_cmpuint (count_items (fixture, QUO_PRIMITIVE_RECTANGLE, QUO_STYLE_BACKGROUND, FALSE),
+                        >, 0);
     }
 }
 
@@ -218,9 +220,9 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "a-legend-is-shown-on-request", a_legend_is_shown_on_request, AS_USER },
+    { "a-legend-is-shown-on-request", a_legend_is_shown_on_request, WITH_SIDEBAR },
     { "a-drawn-message-moves-no-distant-event", a_drawn_message_moves_no_distant_event, AS_USER },
-    { "only-play-and-steps-fade", only_play_and_steps_fade, AS_USER },
+    { "steps-fade-the-future-and-play-hides-it", steps_fade_the_future_and_play_hides_it, AS_USER },
     { "playback-ends-at-its-last-moment", playback_ends_at_its_last_moment, AS_USER },
   };
 

@@ -63,6 +63,7 @@ static void
 overwrite_siblings (Fixture *fixture, InputDevice device)
 {
   append_to_lane (fixture, device, "alice", "Send a Write");
+  add_drafted_action (fixture, NULL);
 }
 
 static void
@@ -185,6 +186,7 @@ fail_over (Fixture *fixture, InputDevice device)
   append_to_lane (fixture, device, "A", "Crash");
   finish_fault (fixture, "crash");
   append_to_lane (fixture, device, "B", "Promote");
+  add_drafted_action (fixture, NULL);
 }
 
 static void
@@ -243,12 +245,13 @@ cache_journey (Fixture *fixture, gconstpointer data)
 }
 
 static void
-a_sidebar_that_opens_later_has_the_mark (Fixture *fixture, gconstpointer data)
+a_suggested_field_opens_the_sidebar (Fixture *fixture, gconstpointer data)
 {
   quo_run_page_set_sidebar_visible (fixture->window->page, FALSE);
   open_card (fixture, "Quorums");
   pause_at_end (fixture);
-  g_assert_false (gtk_widget_get_mapped (scenario_panel_of (fixture)));
+  g_assert_true (gtk_widget_get_mapped (scenario_panel_of (fixture)));
+  g_assert_false (g_settings_get_boolean (quo_settings_get_default (), "side-panel-visible"));
   read_one_replica (fixture, KEYBOARD);
   undo_all (fixture);
 }
@@ -258,12 +261,12 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "last-writer-wins-shows-its-outcomes", last_writer_wins_journey, AS_USER },
-    { "multi-value-register-shows-its-outcomes", multi_value_register_journey },
-    { "causal-store-shows-its-outcomes", causal_store_journey },
-    { "quorums-shows-its-outcomes", quorums_journey },
-    { "primary-backup-shows-its-outcomes", primary_backup_journey },
-    { "cache-shows-its-outcomes", cache_journey },
-    { "a-sidebar-that-opens-later-has-the-mark", a_sidebar_that_opens_later_has_the_mark },
+    { "multi-value-register-shows-its-outcomes", multi_value_register_journey, AS_USER },
+    { "causal-store-shows-its-outcomes", causal_store_journey, AS_USER },
+    { "quorums-shows-its-outcomes", quorums_journey, AS_USER },
+    { "primary-backup-shows-its-outcomes", primary_backup_journey, AS_USER },
+    { "cache-shows-its-outcomes", cache_journey, AS_USER },
+    { "a-suggested-field-opens-the-sidebar", a_suggested_field_opens_the_sidebar },
   };
 
   return run_journeys (argc, argv, "/ui/window/store-journeys/", claims, G_N_ELEMENTS (claims));

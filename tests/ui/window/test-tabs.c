@@ -261,21 +261,22 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "each-tab-keeps-its-companion", each_tab_keeps_its_companion, AS_USER },
-    { "a-closed-companion-stays-closed", a_closed_companion_stays_closed, AS_USER },
+    { "each-tab-keeps-its-companion", each_tab_keeps_its_companion, WITH_SIDEBAR },
+    { "a-closed-companion-stays-closed", a_closed_companion_stays_closed, WITH_SIDEBAR },
     { "saving-with-algorithm-keeps-the-companion", saving_with_algorithm_keeps_the_companion,
-      AS_USER },
+      WITH_SIDEBAR },
     { "what-if-leaves-the-views-and-its-button-in-place",
-      what_if_leaves_the_views_and_its_button_in_place, AS_USER },
+      what_if_leaves_the_views_and_its_button_in_place, WITH_SIDEBAR },
     { "raft-has-three-tabs-and-a-third-for-its-ring", raft_has_three_tabs_and_a_third_for_its_ring,
       AS_USER },
     { "shift-n-adds-a-client-without-a-selection", shift_n_adds_a_client_without_a_selection,
       AS_USER },
-    { "a-new-file-inherits-nothing", a_new_file_inherits_nothing, AS_USER },
+    { "a-new-file-inherits-nothing", a_new_file_inherits_nothing, WITH_SIDEBAR },
     { "a-new-file-has-no-zoom-or-search", a_new_file_has_no_zoom_or_search, AS_USER },
     { "keys-move-the-playhead-after-the-sidebar", keys_move_the_playhead_after_the_sidebar,
       AS_USER },
-    { "the-lamport-switch-survives-reopening", the_lamport_switch_survives_reopening, AS_USER },
+    { "the-lamport-switch-survives-reopening", the_lamport_switch_survives_reopening,
+      WITH_SIDEBAR },
   };
 
   return run_journeys (argc, argv, "/ui/window/tabs/", claims, G_N_ELEMENTS (claims));

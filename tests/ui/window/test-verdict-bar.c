@@ -552,13 +552,15 @@ a_first_playback_keeps_the_ending_to_itself (Fixture *fixture, gconstpointer dat
   g_assert_true (shows (bar, " · "));
   assert_ending_is_withheld (fixture);
   hands_press (fixture->window, "Escape");
-  g_assert_true (shows (bar, "Anomaly found: bob read") && shows (bar, "Try R = 2"));
-  g_assert_true (was_said (quo_sentence_bar_text (part ("text"))));
   g_assert_true (timeline_names_findings (fixture));
+  g_assert_false (shows (bar, "Anomaly"));
+  hands_press (fixture->window, "End");
+  g_assert_true (shows (bar, "Anomaly found: bob read") && shows (bar, "Try R = 2"));
+  wait_until (was_said (quo_sentence_bar_text (part ("text"))));
 
-  /* A later playback keeps the tint. */
-  hands_press (fixture->window, "space");
-  g_assert_true (gtk_widget_has_css_class (bar, "violated") && !shows (bar, "Anomaly"));
+  /* The verdict leaves the end with the playhead. */
+  do_action (fixture, "win.replay");
+  g_assert_false (gtk_widget_has_css_class (bar, "violated") || shows (bar, "Anomaly"));
   wait_while (quo_player_is_playing (player));
   g_assert_true (shows (bar, "Anomaly found: bob read"));
   g_assert_cmpint (gtk_widget_get_height (bar), ==, height);

@@ -244,11 +244,11 @@ main (int argc, char **argv)
     { "the-test-of-recovery", the_test_of_recovery, AS_USER },
     { "the-search-for-a-remedy", the_search_for_a_remedy, AS_USER | FULL_ONLY },
     { "the-preview-of-a-remedy", the_preview_of_a_remedy, AS_USER },
-    { "the-search-for-a-reason", the_search_for_a_reason, AS_USER },
-    { "the-step-of-the-algorithm", the_step_of_the_algorithm, AS_USER },
-    { "the-comparison-for-a-rule", the_comparison_for_a_rule, AS_USER },
-    { "the-quorum-tuner", the_quorum_tuner, AS_USER | FULL_ONLY },
-    { "the-spectrum", the_spectrum, AS_USER | FULL_ONLY },
+    { "the-search-for-a-reason", the_search_for_a_reason, WITH_SIDEBAR },
+    { "the-step-of-the-algorithm", the_step_of_the_algorithm, WITH_SIDEBAR },
+    { "the-comparison-for-a-rule", the_comparison_for_a_rule, WITH_SIDEBAR },
+    { "the-quorum-tuner", the_quorum_tuner, WITH_SIDEBAR | FULL_ONLY },
+    { "the-spectrum", the_spectrum, WITH_SIDEBAR | FULL_ONLY },
   };
 
   return run_journeys (argc, argv, "/ui/window/waits/", claims, G_N_ELEMENTS (claims));

@@ -313,20 +313,20 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "each-click-gives-the-answer-of-its-tooltip", each_click_gives_the_answer_of_its_tooltip,
-      AS_USER },
-    { "the-list-works-by-keyboard", the_list_works_by_keyboard, AS_USER },
+      WITH_SIDEBAR },
+    { "the-list-works-by-keyboard", the_list_works_by_keyboard, WITH_SIDEBAR },
     { "a-row-of-a-lost-disk-says-so-and-does-its-harm",
-      a_row_of_a_lost_disk_says_so_and_does_its_harm, AS_USER },
+      a_row_of_a_lost_disk_says_so_and_does_its_harm, WITH_SIDEBAR },
     { "a-joined-row-names-its-nodes-and-unfolds-their-faults",
-      a_joined_row_names_its_nodes_and_unfolds_their_faults, AS_USER },
-    { "the-list-opens-beneath-any-view", the_list_opens_beneath_any_view, AS_USER },
+      a_joined_row_names_its_nodes_and_unfolds_their_faults, WITH_SIDEBAR },
+    { "the-list-opens-beneath-any-view", the_list_opens_beneath_any_view, WITH_SIDEBAR },
     { "marks-follow-edits-and-are-never-outdated", marks_follow_edits_and_are_never_outdated,
-      AS_USER },
+      WITH_SIDEBAR },
     { "a-range-restricts-the-marks-and-the-export", a_range_restricts_the_marks_and_the_export,
-      AS_USER },
-    { "the-small-print-is-folded", the_small_print_is_folded, AS_USER },
-    { "a-marked-lane-comes-into-sight", a_marked_lane_comes_into_sight, AS_USER },
-    { "an-exercise-does-not-offer-it", an_exercise_does_not_offer_it, AS_USER },
+      WITH_SIDEBAR },
+    { "the-small-print-is-folded", the_small_print_is_folded, WITH_SIDEBAR },
+    { "a-marked-lane-comes-into-sight", a_marked_lane_comes_into_sight, WITH_SIDEBAR },
+    { "an-exercise-does-not-offer-it", an_exercise_does_not_offer_it, WITH_SIDEBAR },
   };
 
   return run_journeys (argc, argv, "/ui/window/what-if/", claims, G_N_ELEMENTS (claims));

@@ -111,6 +111,7 @@ watch_within (Fixture *fixture, int seconds)
   gint64 now_us = 0;
 
   quo_document_set_time (fixture->document, 0);
+  quo_player_set_animated (player, TRUE);
   quo_player_play (player);
   while (quo_player_is_playing (player))
     {

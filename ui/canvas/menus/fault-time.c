@@ -3,6 +3,7 @@
 /* When a fault happens that a menu, a button or a key adds without a time. */
 
 #include "canvas/menus/thing-menu.h"
+#include "document/onward.h"
 #include "document/script.h"
 #include "story/playback/elections.h"
 
@@ -27,7 +28,8 @@ void
 quo_action_place_at_playhead (QuoDocument *document, JsonObject *action)
 {
   QuoTrace *trace = quo_run_trace (quo_document_run (document));
-  g_autofree char *at = quo_time_format (pass_shown_step (trace, quo_document_time (document)));
+  g_autofree char *at
+    = quo_time_format (pass_shown_step (trace, quo_document_action_time (document)));
 
   json_object_set_string_member (action, "at", at);
 }

@@ -31,6 +31,19 @@ offer_captions (QuoCanvas *self, GMenu *menu, guint64 thing, QuoTime time)
   g_menu_append_section (menu, NULL, G_MENU_MODEL (section));
 }
 
+/* Along a lane, the edits that have no time share one item. */
+static void
+offer_cluster_edits (QuoCanvas *self, GMenu *menu, guint64 thing)
+{
+  g_autoptr (GMenu) edits = g_menu_new (), section = g_menu_new ();
+
+  quo_graph_edit_offer (self, edits, thing);
+  if (g_menu_model_get_n_items (G_MENU_MODEL (edits)) == 0)
+    return;
+  g_menu_append_submenu (section, _ ("Edit Cluster"), G_MENU_MODEL (edits));
+  g_menu_append_section (menu, NULL, G_MENU_MODEL (section));
+}
+
 static GMenuModel *
 list_actions (QuoCanvas *self, guint64 thing, QuoLaneMoment moment)
 {
@@ -54,9 +67,13 @@ show_menu (QuoCanvas *self, guint64 thing, double x, double y, QuoTime time)
                            ? quo_gesture_moment_at (self, (QuoPoint){ (float) x, (float) y })
                            : (QuoLaneMoment){ time, QUO_NO_EVENT };
   g_autoptr (GMenuModel) model = list_actions (self, thing, moment);
+  gboolean is_along_lane = quo_thing_kind (thing) == QUO_THING_PARTICIPANT && time >= 0;
 
   quo_operation_edit_offer (self, G_MENU (model), thing);
-  quo_graph_edit_offer (self, G_MENU (model), thing);
+  if (is_along_lane)
+    offer_cluster_edits (self, G_MENU (model), thing);
+  else
+    quo_graph_edit_offer (self, G_MENU (model), thing);
   if (thing == 0)
     quo_graph_edit_offer_on_canvas (self, G_MENU (model), (QuoPoint){ (float) x, (float) y });
   quo_canvas_offer_folding (self, G_MENU (model), thing);
@@ -64,7 +81,6 @@ show_menu (QuoCanvas *self, guint64 thing, double x, double y, QuoTime time)
     offer_captions (self, G_MENU (model), thing, time);
 
   /* A lane is touched up at its name. Along it, the actions must not be hidden in a submenu. */
-  gboolean is_along_lane = quo_thing_kind (thing) == QUO_THING_PARTICIPANT && time >= 0;
   g_autoptr (GMenuModel) whole
     = is_along_lane ? g_object_ref (model) : quo_touch_up_menu_new (self, model);
 

@@ -3,6 +3,8 @@
 /* The menu or the prompt that the host has open. */
 
 #include "canvas/parts.h"
+#include "canvas/pointer/pointer.h"
+#include "document/onward.h"
 
 QUO_DEFINE_PRIVATE_PART (gboolean, get_is_open, NULL, NULL)
 
@@ -18,6 +20,19 @@ gboolean
 quo_canvas_has_menu (QuoCanvas *self)
 {
   return *get_is_open (self);
+}
+
+/* Whether playback has to wait, because the user is choosing an action for this time. A longer run
+ * would also end the gesture that a press begins, and it may need its layout first. */
+gboolean
+quo_canvas_holds_time (QuoCanvas *self)
+{
+  QuoDocument *document = quo_canvas_document (self);
+  gboolean is_busy
+    = quo_canvas_pointer (self)->state >= QUO_POINTER_PRESSES || quo_canvas_is_laying_out (self);
+
+  return quo_canvas_has_menu (self)
+         || (is_busy && document != NULL && quo_document_is_going_on (document));
 }
 
 /* Has the host show a copy of @prompt, which takes its texts and its data. */

@@ -320,8 +320,8 @@ add_timers (GMenu *menu, GMenu *timeouts, QuoRun *run, const Subject *subject)
     g_menu_append_submenu (menu, _ ("_Fire Timer"), G_MENU_MODEL (others));
 }
 
-/* A lane's menu begins with the node's work, and any other with its faults. A stopped node does no
- * work, although a client may still try it. */
+/* Every menu of a node begins with its faults. A stopped node does no work, although a client may
+ * still try it. */
 static void
 add_node (GMenu *menu, QuoRun *run, QuoReplay *replay, const Subject *subject)
 {
@@ -345,11 +345,8 @@ add_node (GMenu *menu, QuoRun *run, QuoReplay *replay, const Subject *subject)
   add_section (more, NULL, rare);
   g_menu_append_submenu (last, _ ("_More Actions"), G_MENU_MODEL (more));
 
-  if (subject->at == NULL)
-    add_life (menu, replay, subject);
+  add_life (menu, replay, subject);
   add_section (menu, NULL, usual);
-  if (subject->at != NULL)
-    add_life (menu, replay, subject);
   add_section (menu, NULL, last);
 }
 

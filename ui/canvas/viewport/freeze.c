@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Lanes and cards keep their layout during a preview, and then move to that of the new run. */
+/* Lanes and cards keep their layout during a preview, and then move to that of the new run. They do
+ * the same when a run is played on. */
 
 #include "canvas/viewport/viewport.h"
 #include "diagram/views/network/pin.h"
@@ -167,6 +168,48 @@ quo_canvas_thaw (QuoCanvas *self)
   thaw->start = g_get_monotonic_time ();
   quo_canvas_call (self, request_tick);
   quo_canvas_scroll_to (self, thaw->from.x, thaw->from.y);
+}
+
+/* To be called before the run is replaced by a longer or a shorter one. Its marks then keep their
+ * distances, the playhead keeps its place, and whatever else differs moves there gradually. */
+void
+quo_freeze_for_extension (QuoCanvas *self)
+{
+  QuoDiagram *diagram = quo_canvas_peek_diagram (self);
+  QuoView *view = quo_canvas_edit_view (self);
+
+  if (diagram == NULL || view->viewport.width <= 0)
+    return;
+
+  QuoLaneMap *map = quo_diagram_map_lanes (diagram, view);
+
+  quo_canvas_unfreeze (self);
+  if (map == NULL)
+    return;
+  view->viewport.stretch = map->stretch;
+  view->interaction.frozen = get_freeze (self)->frozen = map;
+  view->interaction.thaw = THAW_MIN;
+  get_freeze (self)->thaw.anchor = map->dragged_to = view->interaction.time;
+}
+
+/* Scrolls gradually to the time shown, unless the view is already under way. */
+void
+quo_freeze_glide_to_time (QuoCanvas *self)
+{
+  const QuoViewport *viewport = &quo_canvas_view (self)->viewport;
+  Thaw *thaw = &get_freeze (self)->thaw;
+  QuoView wanted;
+
+  if (thaw->start != 0 || get_freeze (self)->frozen != NULL
+      || !quo_viewport_find_following (self, &wanted))
+    return;
+  if (wanted.viewport.x == viewport->x && wanted.viewport.y == viewport->y)
+    return;
+  *thaw = (Thaw){ g_get_monotonic_time (),
+                  { (float) viewport->x, (float) viewport->y },
+                  { (float) wanted.viewport.x, (float) wanted.viewport.y },
+                  -1 };
+  quo_canvas_call (self, request_tick);
 }
 
 /* A diagram may keep the layout in which a mark was released, until the next edit of another kind. */

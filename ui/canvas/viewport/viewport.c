@@ -185,8 +185,8 @@ quo_viewport_follow_selection (QuoCanvas *self)
 }
 
 /* Finds the viewport that has the time in sight. Returns FALSE if the view does not follow time. */
-static gboolean
-follow_time (QuoCanvas *self, QuoView *ret_view)
+gboolean
+quo_viewport_find_following (QuoCanvas *self, QuoView *ret_view)
 {
   const QuoView *view = quo_canvas_view (self);
 
@@ -206,7 +206,7 @@ quo_canvas_reveal_time (QuoCanvas *self)
   QuoView wanted;
 
   if (quo_canvas_view (self)->interaction.frozen != NULL || quo_pointer_has_handle (self)
-      || !follow_time (self, &wanted))
+      || !quo_viewport_find_following (self, &wanted))
     return;
   quo_canvas_scroll_to (self, wanted.viewport.x, wanted.viewport.y);
   reveal_selection (self);
@@ -218,7 +218,7 @@ quo_canvas_is_following (QuoCanvas *self)
 {
   QuoView wanted;
 
-  return follow_time (self, &wanted)
+  return quo_viewport_find_following (self, &wanted)
          && fabs (wanted.viewport.x - quo_canvas_view (self)->viewport.x) < 1
          && fabs (wanted.viewport.y - quo_canvas_view (self)->viewport.y) < 1;
 }

@@ -14,6 +14,7 @@ gboolean quo_viewport_set_size (QuoCanvas *self, int width, int height, QuoEnlar
 void quo_viewport_keep_fitted (QuoCanvas *self);
 void quo_viewport_settle (QuoCanvas *self, gboolean follows);
 void quo_viewport_follow_selection (QuoCanvas *self);
+gboolean quo_viewport_find_following (QuoCanvas *self, QuoView *ret_view);
 void quo_canvas_set_zoom (QuoCanvas *self, double zoom);
 gboolean quo_canvas_is_following (QuoCanvas *self);
 
@@ -23,6 +24,8 @@ void quo_canvas_thaw (QuoCanvas *self);
 void quo_canvas_unfreeze (QuoCanvas *self);
 void quo_freeze_tick (QuoCanvas *self, gint64 frame_us);
 void quo_freeze_end_thaw (QuoCanvas *self);
+void quo_freeze_for_extension (QuoCanvas *self);
+void quo_freeze_glide_to_time (QuoCanvas *self);
 QuoLaneMap *quo_freeze_map (QuoCanvas *self);
 void quo_freeze_set_anchor (QuoCanvas *self, QuoTime time);
 gpointer quo_freeze_seating (QuoCanvas *self);

@@ -88,14 +88,21 @@ work (QuoJob *job, gpointer data, GError **error)
   return quo_job_is_cancelled (job) ? NULL : quo_what_if_new (run, &request);
 }
 
+/* A low empty line. */
+#define SENTENCE_GAP "\n<span size='40%'>\n</span>"
+
 static void
 set_paragraph (GtkWidget *label, const GPtrArray *sentences)
 {
   g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; sentences != NULL && i < sentences->len; i++)
-    g_string_append_printf (text, "%s%s", i > 0 ? "\n" : "", (const char *) sentences->pdata[i]);
-  gtk_label_set_text (GTK_LABEL (label), text->str);
+    {
+      g_autofree char *sentence = g_markup_escape_text (sentences->pdata[i], -1);
+
+      g_string_append_printf (text, "%s%s", i > 0 ? SENTENCE_GAP : "", sentence);
+    }
+  gtk_label_set_markup (GTK_LABEL (label), text->str);
   gtk_widget_set_visible (label, text->len > 0);
 }
 

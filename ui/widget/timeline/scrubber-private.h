@@ -2,6 +2,7 @@
 #pragma once
 
 #include "document/fit.h"
+#include "document/onward.h"
 #include "widget/common/text-size.h"
 #include "widget/timeline/scrubber.h"
 #include "widget/timeline/time-marks.h"
@@ -74,12 +75,14 @@ get_start (QuoScrubber *self)
   return MIN (self->start, get_end (self) - get_length (self));
 }
 
-/* A time after the end of the run counts as the end. */
+/* A time after the end of the run counts as the end, unless the run is on its way there. */
 static inline gboolean
 is_in_range (QuoScrubber *self, QuoTime time)
 {
   QuoTime offset = MIN (time, get_end (self)) - get_start (self);
 
+  if (time > get_end (self) && quo_document_is_going_on (self->document))
+    return FALSE;
   return offset >= 0 && offset <= get_length (self);
 }
 

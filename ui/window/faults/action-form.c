@@ -492,15 +492,18 @@ quo_action_form_submit (QuoActionForm *self)
   return FALSE;
 }
 
-/* Gives the focus to the field that is most often changed, so that typing replaces its text. */
+/* Gives the focus to the field that is most often changed, so that typing replaces its text.
+ * Without such a field, @otherwise gets it, or the first field if that is NULL. */
 void
-quo_action_form_focus_value (QuoActionForm *self)
+quo_action_form_focus_value (QuoActionForm *self, GtkWidget *otherwise)
 {
   for (const char *const *key = quo_action_preferred_keys; *key != NULL; key++)
     if (json_object_has_member (self->action, *key) && find_field (self, *key) != NULL
         && quo_action_field_focus (find_field (self, *key)))
       return;
-  if (self->fields->len > 0)
+  if (otherwise != NULL)
+    gtk_widget_grab_focus (otherwise);
+  else if (self->fields->len > 0)
     quo_action_field_focus (self->fields->pdata[0]);
 }
 

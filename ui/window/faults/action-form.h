@@ -16,7 +16,7 @@ QuoActionForm *quo_action_form_new (QuoDocument *document);
 void quo_action_form_show (QuoActionForm *self, guint nth);
 void quo_action_form_show_draft (QuoActionForm *self, JsonObject *action, int nth);
 gboolean quo_action_form_submit (QuoActionForm *self);
-void quo_action_form_focus_value (QuoActionForm *self);
+void quo_action_form_focus_value (QuoActionForm *self, GtkWidget *otherwise);
 
 QuoTime quo_time_step (QuoDocument *document, QuoTime time, int direction);
 

@@ -21,6 +21,13 @@ on_edited (QuoDocument *document, GParamSpec *pspec, GtkPopover *self)
     quo_say (GTK_WIDGET (self), quo_document_undo_name (document));
 }
 
+/* If there is no value to type, Enter accepts the form. */
+static void
+on_show (GtkWidget *self, QuoActionForm *form)
+{
+  quo_action_form_focus_value (form, gtk_widget_get_next_sibling (GTK_WIDGET (form)));
+}
+
 /**
  * quo_action_popover_new:
  * @document: has a scenario and a run
@@ -50,8 +57,7 @@ quo_action_popover_new (QuoDocument *document, JsonObject *action, int nth)
   gtk_widget_add_css_class (self, "action");
   quo_set_name (self, title);
   g_signal_connect_swapped (apply, "clicked", G_CALLBACK (quo_action_form_submit), form);
-  g_signal_connect_object (self, "show", G_CALLBACK (quo_action_form_focus_value), form,
-                           G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  g_signal_connect_object (self, "show", G_CALLBACK (on_show), form, G_CONNECT_AFTER);
   g_signal_connect_object (document, "notify::scenario", G_CALLBACK (on_edited), self, 0);
   return GTK_POPOVER (self);
 }

@@ -298,3 +298,11 @@ quo_timeline_bar_ask (QuoTimelineBar *self, JsonObject *action, int nth)
             nth >= 0 ? quo_scenario_action_time (scenario, (guint) nth)
                      : quo_document_time (self->document));
 }
+
+/* Returns whether the form or the menu for an action is open. */
+gboolean
+quo_timeline_bar_is_asking (QuoTimelineBar *self)
+{
+  return (self->form != NULL && gtk_widget_get_visible (self->form))
+         || (self->menu != NULL && gtk_widget_get_visible (self->menu));
+}

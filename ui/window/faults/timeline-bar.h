@@ -18,5 +18,6 @@ void quo_timeline_bar_set_theme (QuoTimelineBar *self, QuoThemeKind theme);
 void quo_timeline_bar_set_has_script (QuoTimelineBar *self, gboolean has_script);
 QuoScrubber *quo_timeline_bar_scrubber (QuoTimelineBar *self);
 void quo_timeline_bar_ask (QuoTimelineBar *self, JsonObject *action, int nth);
+gboolean quo_timeline_bar_is_asking (QuoTimelineBar *self);
 
 G_END_DECLS

@@ -5,6 +5,7 @@
 #include "window/run/run-page-private.h"
 
 #include "document/fit.h"
+#include "document/onward.h"
 #include "presenter/view-choice.h"
 #include "scenario/lesson.h"
 #include "scenario/program.h"
@@ -97,11 +98,46 @@ play_first_run (QuoRunPage *self)
     quo_verdict_bar_reveal (self->verdict);
 }
 
+static void
+follow_motion (QuoRunPage *self)
+{
+  quo_player_set_animated (self->player, quo_run_page_may_play (self));
+}
+
+/* Returns whether Play and Step Forward go on at the end of the run. Learn, a presentation and a
+ * comparison are about the run as it is. */
+gboolean
+quo_run_page_may_go_on (QuoRunPage *self)
+{
+  return quo_run_page_has_tabs (self) && quo_run_page_is_shown (self)
+         && quo_document_time (self->document) >= quo_document_timeline_end (self->document)
+         && quo_document_can_go_on (self->document);
+}
+
+/* The answer and What If are about a finished run, so they close if it goes on. */
+void
+quo_run_page_play (QuoRunPage *self)
+{
+  if (!quo_run_page_may_go_on (self))
+    {
+      quo_player_play (self->player);
+      return;
+    }
+  quo_run_page_leave_answer (self);
+  self->shows_what_if = FALSE;
+  quo_run_page_arrange_tabs (self);
+  quo_player_play_on (self->player);
+}
+
 /* To be called once the page has its player. */
 void
 quo_run_page_init_speed (QuoRunPage *self)
 {
   restore_speed (self);
+  follow_motion (self);
+  g_signal_connect_object (gtk_widget_get_settings (GTK_WIDGET (self)),
+                           "notify::gtk-enable-animations", G_CALLBACK (follow_motion), self,
+                           G_CONNECT_SWAPPED);
   g_signal_connect_swapped (self->player, "notify::speed", G_CALLBACK (store_speed), self);
   g_signal_connect_swapped (self->document, "notify::run", G_CALLBACK (play_first_run), self);
 }

@@ -14,8 +14,8 @@ is_in_popover (QuoRunPage *self)
 }
 
 /* A page that a presentation replaces stays mapped until it has faded out. */
-static gboolean
-is_shown (QuoRunPage *self)
+gboolean
+quo_run_page_is_shown (QuoRunPage *self)
 {
   GtkStack *stack = GTK_STACK (gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_STACK));
 
@@ -36,7 +36,7 @@ choose_extent (gpointer data)
     return QUO_REVIEW_NOTHING;
 
   /* A presentation hides the page, and goes on only when the presenter says so. */
-  gboolean is_watching = is_shown (self) && quo_run_page_may_play (self)
+  gboolean is_watching = quo_run_page_is_shown (self) && quo_run_page_may_play (self)
                          && !quo_run_page_shows_text (self) && !is_in_popover (self);
 
   return is_watching ? QUO_REVIEW_PLAYBACK : QUO_REVIEW_ENDING;
@@ -53,7 +53,7 @@ controls_playback (QuoRunPage *self, GdkEvent *event)
   if (gdk_event_get_event_type (event) == GDK_KEY_PRESS)
     {
       guint key = gdk_key_event_get_keyval (event);
-      gboolean is_presenting = !is_shown (self);
+      gboolean is_presenting = !quo_run_page_is_shown (self);
 
       if (is_presenting ? gdk_keyval_to_lower (key) == GDK_KEY_p : key == GDK_KEY_space)
         return !GTK_IS_EDITABLE (target);

@@ -71,4 +71,7 @@ gboolean quo_run_page_has_tabs (QuoRunPage *self);
 QuoPane *quo_run_page_main_pane (QuoRunPage *self);
 void quo_run_page_focus_picture (QuoRunPage *self);
 
+gboolean quo_run_page_may_go_on (QuoRunPage *self);
+void quo_run_page_play (QuoRunPage *self);
+
 G_END_DECLS

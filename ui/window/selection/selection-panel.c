@@ -531,7 +531,7 @@ quo_selection_panel_focus_value (GtkWidget *panel)
   refresh (self);
   if (quo_document_selected_action (self->document) < 0)
     return quo_message_form_focus_delay (self->message_form);
-  quo_action_form_focus_value (self->action_form);
+  quo_action_form_focus_value (self->action_form, NULL);
   return TRUE;
 }
 

@@ -4,6 +4,7 @@
 
 #include "diagram/pages/picture/picture.h"
 #include "diagram/pages/registry.h"
+#include "diagram/shared/staging.h"
 #include "diagram/views/advice/strategy-map.h"
 #include "export/export.h"
 #include "input/loader.h"
@@ -123,13 +124,15 @@ draw_whole (const QuoDiagramClass *klass, QuoRun *run, QuoMetrics *metrics, GErr
 }
 
 static QuoScene *
-draw_moment (const QuoDiagramClass *klass, QuoRun *run, QuoTime time, QuoMetrics *metrics)
+draw_moment (const QuoDiagramClass *klass, QuoScenario *scenario, QuoRun *run, QuoMetrics *metrics)
 {
-  QuoPicture picture = { .width = QUO_THUMBNAIL_WIDTH / ZOOM,
-                         .height = QUO_THUMBNAIL_HEIGHT / ZOOM,
-                         .time = time,
-                         .never_checks = TRUE,
-                         .hidden = QUO_FIGURE_LEGEND | QUO_FIGURE_AXIS };
+  gboolean has_cards = quo_lesson_player_suits (scenario) && quo_scenario_stages_cards (scenario);
+  QuoPicture picture
+    = { .width = QUO_THUMBNAIL_WIDTH / ZOOM,
+        .height = QUO_THUMBNAIL_HEIGHT / ZOOM,
+        .time = choose_time (scenario, run),
+        .never_checks = TRUE,
+        .hidden = QUO_FIGURE_LEGEND | QUO_FIGURE_AXIS | (has_cards ? QUO_HIDDEN_DISCS : 0) };
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (klass, run, metrics);
 
   return quo_picture_draw (diagram, &picture, metrics);
@@ -166,7 +169,7 @@ quo_preview_draw (QuoScenario *scenario,
     klass = quo_diagram_class_find ("network");
   if (quo_diagram_class_has_axis (klass) || klass == quo_diagram_class_find ("spread"))
     return draw_whole (klass, run, metrics, error);
-  return draw_moment (klass, run, choose_time (scenario, run), metrics);
+  return draw_moment (klass, scenario, run, metrics);
 }
 
 static GdkTexture *
