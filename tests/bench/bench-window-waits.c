@@ -1,13 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Times opening, an edit and F11 in the real window, for each scenario file that is named. Each has
- * the CPU time of all threads until the window is idle, and the longest turn of the main loop. */
+ * the CPU time of all threads until the window is idle, and the longest turn of the main loop. With
+ * --play-on, it extends each run in its main views instead, and fails if a turn takes too long. */
 
 #include "../ui/window/idle.h"
 #include "../ui/window/inside.h"
 #include "bench.h"
 
+#include "document/document-private.h"
+#include "document/onward.h"
 #include "window/application.h"
+
+#define EXTENSIONS_MAX     40
+#define EXTENSION_TURN_MAX 0.05 /* s */
 
 static clock_t started;
 static double turn_start, longest_turn; /* in the time of the main thread */
@@ -55,13 +61,12 @@ crash_first_node (QuoDocument *document)
   g_assert_no_error (error);
 }
 
-static void
-use_file (QuoApplication *application, const char *path)
+static QuoWindow *
+open_file (QuoApplication *application, const char *path)
 {
   g_autoptr (GFile) file = g_file_new_for_commandline_arg (path);
   g_autofree char *name = g_file_get_basename (file);
   QuoWindow *window = quo_application_new_window (application);
-  QuoDocument *document = quo_window_document (window);
 
   gtk_window_set_default_size (GTK_WINDOW (window), 1366, 768);
   quo_window_show_start (window);
@@ -72,6 +77,44 @@ use_file (QuoApplication *application, const char *path)
   start ();
   g_assert_true (quo_window_open (window, file));
   report (window, "opening");
+  return window;
+}
+
+/* Skips to the end after each extension, until the run can grow no more. */
+static gboolean
+play_on (QuoApplication *application, const char *path)
+{
+  QuoWindow *window = open_file (application, path);
+  QuoDocument *document = quo_window_document (window);
+  QuoPlayer *player = quo_window_player (window);
+
+  quo_document_set_time (document, quo_document_end (document));
+  wait_until_idle (window);
+  start ();
+  quo_player_set_animated (player, TRUE);
+  quo_player_play_on (player);
+  for (guint i = 0; i < EXTENSIONS_MAX && quo_document_is_going_on (document); i++)
+    {
+      QuoTime end = quo_document_end (document);
+
+      quo_document_play_on (document, MAX (end - quo_document_time (document) - 1, 0));
+      while (quo_document_is_going_on (document) && quo_document_end (document) == end)
+        g_main_context_iteration (NULL, TRUE);
+    }
+
+  gboolean is_quick = longest_turn <= EXTENSION_TURN_MAX;
+
+  g_print ("  %u events, with a longest turn of %.0f ms\n",
+           quo_run_n_events (quo_document_run (document)), 1e3 * longest_turn);
+  gtk_window_destroy (GTK_WINDOW (window));
+  return is_quick;
+}
+
+static void
+use_file (QuoApplication *application, const char *path)
+{
+  QuoWindow *window = open_file (application, path);
+  QuoDocument *document = quo_window_document (window);
 
   quo_document_set_time (document, quo_document_end (document) / 2);
   wait_until_idle (window);
@@ -96,7 +139,13 @@ main (int argc, char *argv[])
   g_application_register (G_APPLICATION (application), NULL, NULL);
   g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
   g_main_context_set_poll_func (NULL, poll_and_time);
-  for (int i = 1; i < argc; i++)
-    use_file (application, argv[i]);
-  return 0;
+
+  gboolean plays_on = argc > 1 && g_str_equal (argv[1], "--play-on"), is_quick = TRUE;
+
+  for (int i = plays_on ? 2 : 1; i < argc; i++)
+    if (plays_on)
+      is_quick &= play_on (application, argv[i]);
+    else
+      use_file (application, argv[i]);
+  return is_quick ? 0 : 1;
 }

@@ -50,13 +50,17 @@ if desktop_enabled
       benchmark ('starters', program, args: '--starters', env: test_env, timeout: bench_timeout)
     endif
   endforeach
-  benchmark (
-    'window-waits',
-    executable ('bench-window-waits', 'bench-window-waits.c', dependencies: [window_test_dep]),
-    args: files ('gossip100.quorate.json', 'raft9.quorate.json'),
-    env: test_env,
-    timeout: bench_timeout,
+  bench_waits = executable (
+    'bench-window-waits',
+    'bench-window-waits.c',
+    dependencies: [window_test_dep],
   )
+  foreach name, args : {
+    'window-waits': files ('gossip100.quorate.json', 'raft9.quorate.json'),
+    'play-on': ['--play-on', files ('../../data/starters/raft.quorate.json')],
+  }
+    benchmark (name, bench_waits, args: args, env: test_env, timeout: bench_timeout)
+  endforeach
   bench_start = executable (
     'bench-start',
     'bench-start.c',
