@@ -14,6 +14,7 @@ G_DECLARE_FINAL_TYPE (QuoSentenceBar, quo_sentence_bar, QUO, SENTENCE_BAR, GtkWi
 
 void quo_sentence_bar_show (QuoSentenceBar *self, const QuoBarText *text, gboolean may_grow);
 void quo_sentence_bar_shrink (QuoSentenceBar *self);
+void quo_sentence_bar_set_low (QuoSentenceBar *self, gboolean is_low);
 const char *quo_sentence_bar_text (QuoSentenceBar *self);
 
 G_END_DECLS

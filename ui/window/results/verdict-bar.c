@@ -286,6 +286,7 @@ void
 quo_verdict_bar_set_surroundings (QuoVerdictBar *self, QuoBarSurroundings around)
 {
   self->has_answer = around.has_answer;
+  quo_sentence_bar_set_low (self->text, around.has_answer);
   gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (self->button), around.has_answer);
   quo_verdict_state_set_surroundings (self->state, around);
 }
