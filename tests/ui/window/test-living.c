@@ -3,7 +3,7 @@
 /* The page on which a starter opens, and a cluster that plays on, with fresh settings. */
 
 #include "document/onward.h"
-#include "window/common/file-chooser.h"
+#include "scenario/starter.h"
 #include "window/start/preview.h"
 
 #include "experiment-steps.h"
@@ -118,8 +118,13 @@ static void
 a_cluster_lives_through_a_crash (Fixture *fixture, gconstpointer data)
 {
   QuoDocument *document = fixture->document;
+  g_autofree char *path = quo_starter_path ("raft"), *text = NULL;
 
-  open_card (fixture, RAFT);
+  g_assert_true (g_file_get_contents (path, &text, NULL, NULL));
+
+  g_autoptr (GFile) file = write_file (fixture, "raft.quorate.json", text);
+
+  open_paused (fixture, file);
   pause_at_end (fixture);
 
   QuoPoint leader = locate_thing (fixture, quo_thing_id (QUO_THING_PARTICIPANT, 0));
@@ -136,20 +141,14 @@ a_cluster_lives_through_a_crash (Fixture *fixture, gconstpointer data)
   click_item (fixture, main_view (fixture), "Crash");
   wait_until (shows (verdict_bar (fixture), "becomes leader"));
   g_assert_true (quo_document_is_going_on (document));
-  g_assert_cmpint (action_time (fixture, 2) - chosen, <=, QUO_MILLISECOND);
+  g_assert_cmpint (action_time (fixture, 3) - chosen, <=, QUO_MILLISECOND);
 
-  do_action (fixture, "win.save-as");
+  do_action (fixture, "win.save");
   g_assert_false (is_playing (fixture));
-
-  QuoTime paused = quo_document_time (document);
-  g_autoptr (GFile) file = g_file_new_build_filename (fixture->folder, "lived.quorate.json", NULL);
-
-  quo_file_chooser_dismiss (&fixture->window->chooser);
-  g_assert_true (quo_window_save_to (fixture->window, file));
 
   g_autoptr (QuoScenario) saved = quo_scenario_new_from_file (g_file_peek_path (file), NULL);
 
-  g_assert_cmpint (quo_scenario_until (saved), ==, paused);
+  g_assert_cmpint (quo_scenario_until (saved), ==, quo_document_time (document));
   wait_until (shows (verdict_bar (fixture), "replaced A"));
 }
 
