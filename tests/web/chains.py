@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Follows the suggestions of the four diagrams by hand. The outcomes are those of the window."""
 
+import json
+
 import tap
 from page import DEVICES, PHONE, visit, visit_with
 
@@ -166,19 +168,23 @@ def the_keyboard_follows_a_chain():
         tap.same(page.value(f'{page.control("heal*")}.ariaValueText'), '9 s')
 
 
+def read_duration(page):
+    return json.loads(page.value('probe.takeDownload("page.save")'))['until']
+
+
 def a_cluster_plays_on_until_it_is_paused():
     with visit() as page:
         page.load('start/raft', motion='no-preference')
-        before = page.scenario()['until']
+        before = read_duration(page)
         page.value('activate("time.play")')
         page.until('document.querySelector("#sentences .moment")?.textContent.includes("goes on")')
         tap.same(page.headline(), '')
         page.value('activate("time.play")')
         page.settle()
         assert page.headline().startswith('A has been leader'), page.headline()
-        assert page.scenario()['until'] != before
+        assert read_duration(page) != before
         page.keys('Control+z')
-        tap.same(page.scenario()['until'], before)
+        tap.same(read_duration(page), before)
 
 
 def a_starter_plays_and_then_tells_its_ending():

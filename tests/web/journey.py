@@ -80,5 +80,6 @@ def make_and_link_a_crash(browser, place):
     browser.await_sentence(STUCK)
     browser.navigate('about:blank')
     browser.navigate(address)
-    browser.await_sentence(reference.headline(run))
+    for sentence in reference.headline(run).split('. '):
+        browser.await_sentence(sentence)
     tap.same(browser.value('document.getElementById("notice").textContent'), '')
