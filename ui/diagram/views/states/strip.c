@@ -583,12 +583,13 @@ draw_playhead (const QuoStrips *strip)
     {
       /* The window also hides the times without a leader, which would give the ending away. */
       double foot = view.content.is_picture || strip->is_brief ? 1 : foot_height (frame->self) - 4;
+      double head = strip->is_brief ? 2 : NOTES_HEIGHT;
+      double right = strip->card.x + strip->card.width - 2;
 
       quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
       quo_scene_add_rectangle (frame->scene,
                                QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH), x,
-                               rows->y - 2, rows->x + rows->width + 1 - x, rows->height + 2 + foot,
-                               0);
+                               rows->y - head, right - x, rows->height + head + foot, 0);
       view.content.hides_future = TRUE;
     }
   quo_cursor_draw (frame->scene, &view, *rows, x, TRUE);
