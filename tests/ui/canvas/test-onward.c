@@ -331,6 +331,17 @@ count_jumps (Stage *self, GHashTable *before)
   return n;
 }
 
+/* Only Figure needs a thread. Its previous picture and the time then stand still. */
+static void
+check_picture_stays (QuoCanvas *canvas)
+{
+  if (!quo_canvas_is_laying_out (canvas))
+    return;
+  g_assert_true (quo_diagram_class_tells_story (quo_canvas_diagram_class (canvas)));
+  g_assert_true (quo_canvas_keeps_picture (canvas) && quo_canvas_holds_time (canvas));
+  quo_canvas_await_layout (canvas);
+}
+
 /* Plays on until the run has been extended @n times, or has ended. */
 static void
 check_extensions (Stage *self, guint n)
@@ -349,7 +360,7 @@ check_extensions (Stage *self, guint n)
       g_autoptr (GHashTable) arrows = list_arrows (self);
 
       quo_document_wait (self->document);
-      g_assert_false (quo_canvas_is_laying_out (self->fixture->canvas));
+      check_picture_stays (self->fixture->canvas);
       g_assert_nonnull (get_part (self, QUO_BAR_MOMENT));
       /* Figure chooses the messages that its new verdict is about. */
       if (!quo_diagram_class_tells_story (quo_canvas_diagram_class (self->fixture->canvas)))
